@@ -9,8 +9,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/people"
+	"coop/node/view"
 )
 
 // TestAddressesAreLearnedThroughOnePeer checks that a node with a single peer learns the addresses of all
@@ -30,7 +30,7 @@ func TestAddressesAreLearnedThroughOnePeer(t *testing.T) {
 	knows := func(h, who *nodetest.House, want string) {
 		t.Helper()
 		device := who.DataDir.Device().Public()
-		h.Await("where "+who.Name+" is: "+want, func(*desk.View) bool {
+		h.Await("where "+who.Name+" is: "+want, func(*view.View) bool {
 			told := h.Told()[device]
 			return want == "" && len(told) == 0 || len(told) == 1 && told[0] == want
 		})
@@ -57,7 +57,7 @@ func TestAddressesAreLearnedThroughOnePeer(t *testing.T) {
 	knows(chi, dora, "")
 	knows(dora, chi, "/street/Chi")
 
-	chi.Does(wish.Leave{Coop: "Willow Street"})
+	chi.Does(people.Leave{Coop: "Willow Street"})
 	knows(dora, chi, "")
 
 	bo.Close()
@@ -95,7 +95,7 @@ func TestExpelledIsForgotten(t *testing.T) {
 	nodetest.Expel("Ana", others...)
 	forgotten := func(h *nodetest.House) {
 		t.Helper()
-		h.Await("Ana is forgotten", func(*desk.View) bool { return !calls(h) })
+		h.Await("Ana is forgotten", func(*view.View) bool { return !calls(h) })
 		if len(h.KnownAddrs()) == 0 {
 			t.Errorf("%s has forgotten the others too", h.Name)
 		}
@@ -105,11 +105,11 @@ func TestExpelledIsForgotten(t *testing.T) {
 	}
 	ana.Reopen()
 	street.Meet(ana, others[0])
-	ana.Await("she is told", func(v *desk.View) bool { return v.ShutOut != nil })
+	ana.Await("she is told", func(v *view.View) bool { return v.ShutOut != nil })
 	others[0].Reopen()
 	forgotten(others[0])
 	street.Meet(ana, others[0])
-	others[0].Await("its network forgets who knocks", func(*desk.View) bool { return len(others[0].Forgot()) > 0 })
+	others[0].Await("its network forgets who knocks", func(*view.View) bool { return len(others[0].Forgot()) > 0 })
 }
 
 // TestJoiningNodesAddressIsNotRemembered checks that a joining node's address is not
@@ -120,7 +120,7 @@ func TestJoiningNodesAddressIsNotRemembered(t *testing.T) {
 	code := must[node.Invited](t)(ana.Invite(t.Context(), 1, 0, true)).Code
 	bo := nodetest.Join(t, street, code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("he waits", func(v *desk.View) bool { return v.Waits != nil })
+	bo.Await("he waits", func(v *view.View) bool { return v.Waits != nil })
 	if got := ana.KnownAddrs(); len(got) != 0 {
 		t.Errorf("Ana's node remembers %q", got)
 	}

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // TestArchivesAcknowledgeSparingly checks that archives acknowledge members' records at long
@@ -22,11 +22,11 @@ func TestArchivesAcknowledgeSparingly(t *testing.T) {
 			h.See()
 		}
 		nodetest.AwaitSame(ana, shop, attic)
-		return nodetest.Ask(ana, func(v *desk.View) int { return v.State.Records })
+		return nodetest.Ask(ana, func(v *view.View) int { return v.State.Records })
 	}
 	before := records(0)
 	for range 3 {
-		ana.Does(wish.DraftProposal{Title: "Rota"})
+		ana.Does(decide.DraftProposal{Title: "Rota"})
 	}
 	for _, step := range []struct {
 		after time.Duration

@@ -17,16 +17,20 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
-	"coop/node/desk"
 	"coop/node/filesync"
-	"coop/node/reconcile"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/banking/reconcile"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // proposeWithFile opens a proposal and attaches data to it.
 func proposeWithFile(h *nodetest.House, data []byte) attachment.File {
 	f, attached := h.Uploads("quote.pdf", data)
-	h.Does(wish.Attach{To: h.Does(wish.OpenProposal{Title: "Roof"}).String(), Attached: attached})
+	h.Does(payments.Attach{To: h.Does(decide.OpenProposal{Title: "Roof"}).String(), Attached: attached})
 	return f
 }
 
@@ -55,7 +59,7 @@ func blobsOnDisk(h *nodetest.House, f attachment.File, folder string) (n int) {
 }
 
 func awaitFileErased(h *nodetest.House, f attachment.File) {
-	h.Await("the erasure", func(*desk.View) bool { return blobsOnDisk(h, f, "")+blobsOnDisk(h, f, "own") == 0 })
+	h.Await("the erasure", func(*view.View) bool { return blobsOnDisk(h, f, "")+blobsOnDisk(h, f, "own") == 0 })
 }
 
 // TestAttachmentsSurviveTheTreasurersComputer passes a receipt from a treasurer through an archive to the next
@@ -63,7 +67,7 @@ func awaitFileErased(h *nodetest.House, f attachment.File) {
 func TestAttachmentsSurviveTheTreasurersComputer(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo", "Attic")
 	bo, attic := others[0], others[1]
-	ana.Votes(ana.Does(wish.ProposeBankAccount{Name: "Bank", Unit: "euro"}), proposal.Yes)
+	ana.Votes(ana.Does(banking.ProposeBankAccount{Name: "Bank", Unit: "euro"}), proposal.Yes)
 	nodetest.Decide([]string{"archive:Attic", "members:Bo"}, ana)
 	for _, h := range others {
 		h.PhotosMost = 1
@@ -74,22 +78,22 @@ func TestAttachmentsSurviveTheTreasurersComputer(t *testing.T) {
 
 	data := nodetest.PDF(2*blob.MaxLen + 5)
 	receipt, attached := ana.Uploads("rent.pdf", data)
-	ana.Does(wish.EnterBankLine{Amount: "5", Other: "treasury", EntryPurpose: wish.EntryPurpose{Attached: attached}})
+	ana.Does(banking.EnterBankLine{Amount: "5", Other: "treasury", EntryPurpose: banking.EntryPurpose{Attached: attached}})
 	nodetest.AwaitSame(ana, bo, attic)
-	bo.Does(nodetest.Ask(bo, func(v *desk.View) (cmd wish.ConfirmBankEntries) {
-		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
+	bo.Does(nodetest.Ask(bo, func(v *view.View) (cmd banking.ConfirmBankEntries) {
+		for s := range accounts.BankSignatures(v, accounts.BankAccounts(v.State)[0].Account) {
 			cmd.Entries = append(cmd.Entries, s.ID.String())
 		}
 		return cmd
 	}))
 	attic.AwaitFile(receipt)
 	nodetest.AwaitSame(ana, bo, attic)
-	ana.Refuses(wish.Erase{ID: newestAttachment(ana)}, "attachment/relied-on")
+	ana.Refuses(market.Erase{ID: newestAttachment(ana)}, "attachment/relied-on")
 	if bo.See().HasAttachment(receipt) {
 		t.Error("a member without a role exceeds their quota")
 	}
 
-	appointment := ana.Does(wish.OpenProposal{Title: "Treasurer", Effects: []string{"office:Bo,treasurer"}})
+	appointment := ana.Does(decide.OpenProposal{Title: "Treasurer", Effects: []string{"office:Bo,treasurer"}})
 	ana.Votes(appointment, proposal.Yes)
 	nodetest.AwaitSame(ana, bo, attic)
 	ana.Close()
@@ -115,12 +119,12 @@ func TestInvalidAttachmentsAreRefused(t *testing.T) {
 	}
 	_, wordy := ana.Uploads("a.xml", []byte("<a/>"))
 	wordy.Description = new(strings.Repeat("x", attachment.MaxDescriptionLen+1))
-	to := ana.Does(wish.OpenProposal{Title: "Roof"}).String()
-	for code, attached := range map[string]wish.Attached{
+	to := ana.Does(decide.OpenProposal{Title: "Roof"}).String()
+	for code, attached := range map[string]payments.Attached{
 		"attachment/not-added": elsewhere, "attachment/long-description": wordy, "attachment/no-file": {},
 		"attachment/reference": {Attachments: &[]string{"roof.pdf"}},
 	} {
-		ana.Refuses(wish.Attach{To: to, Attached: attached}, code)
+		ana.Refuses(payments.Attach{To: to, Attached: attached}, code)
 	}
 }
 
@@ -143,10 +147,10 @@ func TestOneMemberCannotFillAttachmentCache(t *testing.T) {
 	checkFile(t, bo, large, data)
 
 	proposeWithFile(ana, data)
-	ana.Does(wish.Erase{ID: newestAttachment(ana)})
+	ana.Does(market.Erase{ID: newestAttachment(ana)})
 	nodetest.AwaitSame(ana, bo)
 	checkFile(t, ana, large, data)
-	ana.Does(wish.Erase{ID: newestAttachment(ana)})
+	ana.Does(market.Erase{ID: newestAttachment(ana)})
 	awaitFileErased(ana, large)
 	awaitFileErased(bo, large)
 }
@@ -183,7 +187,7 @@ func TestBackupHasAttachmentsAndBankMemory(t *testing.T) {
 	}
 	restored := nodetest.Restore(t, nodetest.NewStreet(), ana.Backup(), ana.Phrase(), "new laptop")
 	checkFile(t, restored, f, data)
-	if !nodetest.Ask(restored, func(*desk.View) bool {
+	if !nodetest.Ask(restored, func(*view.View) bool {
 		got, err := restored.BankMemory()
 		return err == nil && reflect.DeepEqual(got, want)
 	}) {
@@ -203,12 +207,12 @@ func BenchmarkTargetAttachmentSync(b *testing.B) {
 	for range b.N {
 		b.StopTimer()
 		_, ana, others := nodetest.Willow(b, true, "Bo")
-		bo, to := others[0], ana.Does(wish.OpenProposal{Title: "Roof"}).String()
+		bo, to := others[0], ana.Does(decide.OpenProposal{Title: "Roof"}).String()
 		f, attached := ana.Uploads("plans.pdf", nodetest.PDF(attachment.MaxFileBytes))
 		debug.FreeOSMemory()
 		before, has := inUse(), bo.See().HasAttachment
 		b.StartTimer()
-		ana.Does(wish.Attach{To: to, Attached: attached})
+		ana.Does(payments.Attach{To: to, Attached: attached})
 		for began := time.Now(); !has(f) && time.Since(began) < time.Minute; {
 			time.Sleep(5 * time.Millisecond)
 			extra = max(extra, inUse()-before)

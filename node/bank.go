@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/backup"
-	"coop/node/reconcile"
+	"coop/node/service/banking/reconcile"
 )
 
 // The [reconcile.Memory] is stored whole now and then. In between, a second value has it without the notes that the

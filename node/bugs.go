@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // BugLogMessage is the message of the log entry for a panic that the node has survived.
@@ -84,7 +84,7 @@ func (n *Node) panics(do func()) (panicked bool) {
 	defer func() {
 		if value := recover(); value != nil {
 			n.reportPanic(value)
-			n.viewCache, panicked = desk.Cache{}, true // it may be half updated
+			n.viewCache, panicked = view.Cache{}, true // it may be half updated
 		}
 	}()
 	do()

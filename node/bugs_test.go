@@ -8,14 +8,15 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // panickingCommand is a command with a bug.
-type panickingCommand struct{ wish.Pay }
+type panickingCommand struct{ payments.Pay }
 
-func (panickingCommand) Records(*wish.Author) ([]wish.Unsigned, error) { panic("planted") }
+func (panickingCommand) Records(*command.Author) ([]command.Unsigned, error) { panic("planted") }
 
 // TestPanicFailsOneCall checks that a panic in a read or a command fails only that call, and is
 // logged once.
@@ -30,7 +31,7 @@ func TestPanicFailsOneCall(t *testing.T) {
 		}
 	}
 	for range 2 {
-		want(ana.Node.Read(ctx, func(*desk.View) { panic("planted") }), "bug/view")
+		want(ana.Node.Read(ctx, func(*view.View) { panic("planted") }), "bug/view")
 	}
 	if len(logged) != 1 || !strings.Contains(logged[0], "panic=planted at=coop/node_test.TestPanicFailsOneCall") {
 		t.Errorf("logged %q", logged)
@@ -40,8 +41,8 @@ func TestPanicFailsOneCall(t *testing.T) {
 	if want(err, "bug/command"); ana.Store.Count() != before {
 		t.Error("a command that panics was signed")
 	}
-	pay := wish.Pay{Who: "treasury", Amount: "1"}
-	_, err = ana.Node.Do(ctx, pay, func(*desk.View, []record.ID, error) { panic("planted") })
+	pay := payments.Pay{Who: "treasury", Amount: "1"}
+	_, err = ana.Node.Do(ctx, pay, func(*view.View, []record.ID, error) { panic("planted") })
 	if want(err, "bug/result"); ana.Store.Count() == before {
 		t.Error("the payment was not saved")
 	}
@@ -55,7 +56,7 @@ func TestPanicFailsOneCall(t *testing.T) {
 func TestPanicWhileWritingStopsWrites(t *testing.T) {
 	ana, ctx := nodetest.Found(t, nodetest.NewStreet(), "Ana"), t.Context()
 	ana.OnBug = func(string) {}
-	pay := wish.Pay{Who: "treasury", Amount: "1"}
+	pay := payments.Pay{Who: "treasury", Amount: "1"}
 	_ = ana.FileSyncer().Do(ctx, func() error { panic("planted") })
 	if _, err := ana.Node.Do(ctx, pay); err == nil || err.Error() != "node/stopped-writing(bug/stopped)" {
 		t.Errorf("got %v, want the node to have stopped writing", err)

@@ -14,10 +14,11 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -27,13 +28,13 @@ const day = 24 * time.Hour
 // trusts it if the code is empty.
 func awaitClockDoubt(t *testing.T, h *nodetest.House, code string) {
 	t.Helper()
-	h.Await("what it says of its clock: "+code, func(v *desk.View) bool {
+	h.Await("what it says of its clock: "+code, func(v *view.View) bool {
 		return v.ClockBlocked == (code != "") && (code == "" || v.Clock.Code == code)
 	})
 }
 
 // until returns a command that posts a listing with an expiry date.
-func until(ends time.Time) wish.AddListing {
+func until(ends time.Time) market.AddListing {
 	l, at := offers("Soup"), ends.UnixMilli()
 	l.Expires = &at
 	return l
@@ -43,7 +44,7 @@ func until(ends time.Time) wish.AddListing {
 // expiry, until the clocks agree or the user confirms it.
 func TestSuspectClockClosesNoVote(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
-	poll := ana.Does(wish.OpenProposal{Title: "Apples or pears", Days: 20})
+	poll := ana.Does(decide.OpenProposal{Title: "Apples or pears", Days: 20})
 	status := func() proposal.Status {
 		p, _ := ana.See().State.Proposals.Proposals.Get(poll)
 		return p.Status
@@ -63,7 +64,7 @@ func TestSuspectClockClosesNoVote(t *testing.T) {
 	street.Part(others[0])
 	others[0].Sleep(30 * day)
 	street.Meet(ana, others[0])
-	ana.Await("Bo", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
+	ana.Await("Bo", func(v *view.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	awaitClockDoubt(t, ana, "clock/others-differ") // a single agreeing peer may be lying
 	street.Part(ana)
 	others[0].Sleep(-30 * day)
@@ -72,8 +73,8 @@ func TestSuspectClockClosesNoVote(t *testing.T) {
 	ana.Refuses(until(ana.Now().Add(day)), "clock/others-differ")
 	_, err := ana.Invite(t.Context(), 1, 0, false)
 	nodetest.Refuse(t, err, "clock/others-differ")
-	ana.Refuses(wish.OpenProposal{Title: "Soup or bread"}, "clock/others-differ")
-	ana.Refuses(wish.CloseProposal{Proposal: poll.String()}, "clock/others-differ")
+	ana.Refuses(decide.OpenProposal{Title: "Soup or bread"}, "clock/others-differ")
+	ana.Refuses(decide.CloseProposal{Proposal: poll.String()}, "clock/others-differ")
 	ana.Does(offers("Soup"))
 	if got := status(); got != proposal.StatusOpen {
 		t.Fatalf("by a clock that nobody's agrees with, the poll is %v", got)
@@ -85,8 +86,8 @@ func TestSuspectClockClosesNoVote(t *testing.T) {
 	awaitClockDoubt(t, ana, "")
 	street.Part(ana)
 	meet() // a sole teller waits to hear every voter
-	ana.Await("all", func(v *desk.View) bool { return len(v.Peers) == 3 })
-	ana.Await("the poll is closed", func(*desk.View) bool { return status() != proposal.StatusOpen })
+	ana.Await("all", func(v *view.View) bool { return len(v.Peers) == 3 })
+	ana.Await("the poll is closed", func(*view.View) bool { return status() != proposal.StatusOpen })
 	awaitClockDoubt(t, ana, "") // the user's confirmation still applies
 
 	street.Part(ana)
@@ -109,12 +110,12 @@ func TestOneWrongClockBlocksNobody(t *testing.T) {
 	}
 	bo.Sleep(400 * day)
 	street.Meet(ana, bo)
-	ana.Await("Bo's time", func(v *desk.View) bool {
+	ana.Await("Bo's time", func(v *view.View) bool {
 		return v.Clock != nil && v.Clock.Code == "clock/one-differs" && ana.Whose(v.Clock.Args[1]) == "Bo" && !v.ClockBlocked
 	})
 	street.Meet(ana, others[1], others[2])
 	street.Meet(bo, others[1], others[2])
-	ana.Await("nothing to say", func(v *desk.View) bool { return v.Clock == nil && !v.ClockBlocked })
+	ana.Await("nothing to say", func(v *view.View) bool { return v.Clock == nil && !v.ClockBlocked })
 	awaitClockDoubt(t, bo, "clock/others-differ")
 }
 
@@ -127,7 +128,7 @@ func TestGuestsClocksBlockNoMember(t *testing.T) {
 		h.Sleep(30 * day)
 	}
 	street.Meet(append(others, ana)...)
-	ana.Await("all", func(v *desk.View) bool {
+	ana.Await("all", func(v *view.View) bool {
 		return len(v.Peers) == 3 && !slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return !p.Live })
 	})
 	if v := ana.See(); v.ClockBlocked || !nodetest.Says(v.Clock, "clock/one-differs") {
@@ -156,7 +157,7 @@ func TestSmallClockDriftIsNotSaved(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	nodetest.AwaitSame(append(others, ana)...)
 	kept := func() string {
-		ana.Await("all", func(v *desk.View) bool {
+		ana.Await("all", func(v *view.View) bool {
 			live := slices.DeleteFunc(v.Peers, func(p replica.Peer) bool { return !p.Live })
 			return len(live) == len(others)
 		})
@@ -182,7 +183,7 @@ func TestJoiningNodeWarnsOfClockOffset(t *testing.T) {
 	bo := nodetest.Join(t, street, code, "Bo")
 	ana.Sleep(3 * time.Hour) // the code has expired on Ana's node, so Bo needs approval
 	street.Meet(ana, bo)
-	v := bo.Await("a word about the clock", func(v *desk.View) bool { return v.Clock != nil })
+	v := bo.Await("a word about the clock", func(v *view.View) bool { return v.Clock != nil })
 	if v.ClockBlocked || v.Clock.Code != "clock/other-differs" {
 		t.Errorf("Bo is told %v (blocked: %t)", v.Clock, v.ClockBlocked)
 	}
@@ -216,7 +217,7 @@ func TestClockIsCheckedOnFullDisk(t *testing.T) {
 		Log: slog.New(warnings{slog.NewTextHandler(io.Discard, &slog.HandlerOptions{Level: slog.LevelWarn}), &said}),
 	}))
 	for range 3 {
-		err := n.Read(t.Context(), func(v *desk.View) {
+		err := n.Read(t.Context(), func(v *view.View) {
 			if v.Me.Name != "Ana" || !broken(store.Full)(v) {
 				t.Errorf("got %q, %v", v.Me.Name, v.Broken)
 			}

@@ -14,10 +14,10 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/filesync"
+	"coop/node/service/market"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/sync/wire"
 )
 
@@ -72,7 +72,7 @@ func TestRecordsAreAppliedDuringDiskWrites(t *testing.T) {
 		saw := make(chan bool, 1)
 		calls.Go(func() {
 			held := 0
-			err := bo.Read(t.Context(), func(v *desk.View) {
+			err := bo.Read(t.Context(), func(v *view.View) {
 				if held = v.State.Records; v.Load(history.Ref(stored)) != all[0].Records[0] {
 					t.Error("the record that is being synced is asked of the store, which need not have it yet")
 				}
@@ -135,7 +135,7 @@ func TestFailedBackgroundWriteStopsWrites(t *testing.T) {
 		t.Fatal(err)
 	}
 	bo.Message(hand, all[0])
-	bo.Await("it says so", func(v *desk.View) bool { return v.Broken != nil && v.Broken.Code == "node/stopped-writing" })
+	bo.Await("it says so", func(v *view.View) bool { return v.Broken != nil && v.Broken.Code == "node/stopped-writing" })
 	var begun sync.WaitGroup
 	begun.Go(func() {
 		err := bo.FileSyncer().Write(t.Context(), io.Discard, filesync.Order{}, func(int) {
@@ -162,17 +162,17 @@ func TestIdleNodeMovesRecordsToCaches(t *testing.T) {
 		t.Skip("it signs 20,000 records")
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	graph := nodetest.Ask(ana, func(v *desk.View) *history.History { return v.Coop.History() })
+	graph := nodetest.Ask(ana, func(v *view.View) *history.History { return v.Coop.History() })
 	for part := range 20 {
-		many := make([]wish.Listing, 1000)
+		many := make([]market.Listing, 1000)
 		for i := range many {
 			many[i] = offers(fmt.Sprint("Article ", part, i)).Listing
 		}
-		ana.Does(wish.BringListings{Listings: many})
+		ana.Does(market.BringListings{Listings: many})
 	}
 	before := ana.See().State
 	for end, same := time.Now().Add(time.Minute), true; same; time.Sleep(10 * time.Millisecond) {
-		if err := ana.Read(t.Context(), func(v *desk.View) { same = v.Coop.History() == graph }); err != nil || time.Now().After(end) {
+		if err := ana.Read(t.Context(), func(v *view.View) { same = v.Coop.History() == graph }); err != nil || time.Now().After(end) {
 			t.Fatalf("it does not go on from its caches: %v", err)
 		}
 	}

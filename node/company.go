@@ -37,7 +37,7 @@ func (c company) recent(today bank.Day) company {
 	})
 }
 
-// oftenMet returns the value of [coop/node/desk.Local.OftenMet].
+// oftenMet returns the value of [coop/node/view.Local.OftenMet].
 func (c company) oftenMet(now time.Time) (devices []record.Key) {
 	days := map[record.Key]int{}
 	for _, day := range c.recent(bank.DayOf(now)) {

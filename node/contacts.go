@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
-	"coop/node/desk"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 // offeredName is the small value that holds [contacts.stored].
@@ -22,12 +22,12 @@ const (
 // contacts tracks which records may have left this device, and which arrived when it came online. The loop owns it.
 type contacts struct {
 	online  bool // whether a peer has accepted this node since it last had no session
-	offered int  // [desk.Local.Offered] while it is not online
+	offered int  // [view.Local.Offered] while it is not online
 	stored  int  // the value of offered for the next start
 
 	gapEnd    int       // the number of records when it came online, or 0 if it had not joined
 	firstPull time.Time // when the first pull since then was complete, or zero
-	arrived   [2]int    // see [desk.Local.Arrived]
+	arrived   [2]int    // see [view.Local.Arrived]
 	noticed   time.Time // when the user first opened a page or ran a command after that, or zero
 }
 
@@ -39,7 +39,7 @@ func loadContacts(s *store.Store, records int) (contacts, error) {
 }
 
 // lay copies what is known into a view.
-func (c *contacts) lay(h *desk.Local, now time.Time) {
+func (c *contacts) lay(h *view.Local, now time.Time) {
 	h.Offered = c.offered
 	if c.online {
 		h.Offered = allOffered

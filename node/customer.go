@@ -7,8 +7,8 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -35,8 +35,8 @@ func (n *Node) ShareCustomers() {
 	if n.read(ctx, func() { received = n.coop.HasSealed() }) != nil || (!received && len(n.Customers.All()) == 0) {
 		return
 	}
-	read := func(f func(*desk.View)) error { return n.Read(ctx, f) }
-	changed, err := n.Customers.Share(read, func(cmd wish.Command) error {
+	read := func(f func(*view.View)) error { return n.Read(ctx, f) }
+	changed, err := n.Customers.Share(read, func(cmd command.Command) error {
 		_, err := n.Do(ctx, cmd)
 		return err
 	})
@@ -95,7 +95,7 @@ func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 func sellsToPublic(s *coop.State, device record.Key) bool {
 	me, _ := s.People.Author(device)
 	for id := range s.Sales.Public.All() {
-		if l, ok := s.Listings.Get(id); ok && desk.OwnerOf(s, l) == me.ID {
+		if l, ok := s.Listings.Get(id); ok && view.OwnerOf(s, l) == me.ID {
 			return true
 		}
 	}

@@ -7,9 +7,10 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/idempotency"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/view"
 )
 
 // Do executes the command w as this node's user, and returns the IDs of the
@@ -28,13 +29,13 @@ import (
 // A payment above the offline limit waits for the tellers to answer, which may
 // sign an acknowledgement and take several seconds. The node also
 // waits before it refuses a ballot with [coop/crdt/coop.Unconfirmed],
-// and for a sync before a teller that is [desk.View.Unsynced] signs.
+// and for a sync before a teller that is [tellers.Unsynced] signs.
 func (n *Node) Do(
-	ctx context.Context, cmd wish.Command, looks ...func(v *desk.View, ids []record.ID, refused error),
+	ctx context.Context, cmd command.Command, looks ...func(v *view.View, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
 	n.awaitContact(ctx)
 	asked := n.cfg.Now().Add(-justHeard)
-	ids, err = n.doOnce(ctx, cmd, asked, func(v *desk.View, ids []record.ID, refused error) {
+	ids, err = n.doOnce(ctx, cmd, asked, func(v *view.View, ids []record.ID, refused error) {
 		for i := 0; i < len(looks) && !needsTellers(refused); i++ {
 			looks[i](v, ids, refused)
 		}
@@ -49,9 +50,10 @@ func (n *Node) Do(
 
 // doOnce is [Node.Do] without the second attempt after waiting for the tellers.
 func (n *Node) doOnce(
-	ctx context.Context, cmd wish.Command, asked time.Time, looks ...func(v *desk.View, ids []record.ID, refused error),
+	ctx context.Context, cmd command.Command, asked time.Time, looks ...func(v *view.View, ids []record.ID,
+		refused error),
 ) (ids []record.ID, err error) {
-	cmd = wish.OnBehalfOf(Behalf(ctx), cmd)
+	cmd = command.OnBehalfOf(Behalf(ctx), cmd)
 	done := make(chan error, 1)
 	var unseen error
 	err = n.enqueue(ctx, input{do: func() error {
@@ -74,10 +76,10 @@ func (n *Node) doOnce(
 
 // Try returns the error with which [Node.Do] would reject w, or nil. It signs
 // none of the records of w, but waits for the tellers as Do does.
-func (n *Node) Try(ctx context.Context, cmd wish.Command) error {
+func (n *Node) Try(ctx context.Context, cmd command.Command) error {
 	asked := n.cfg.Now().Add(-justHeard)
 	check := func() error {
-		_, err := n.authorize(wish.OnBehalfOf(Behalf(ctx), cmd), asked)
+		_, err := n.authorize(command.OnBehalfOf(Behalf(ctx), cmd), asked)
 		return err
 	}
 	err := n.do(ctx, check)
@@ -89,10 +91,12 @@ func (n *Node) Try(ctx context.Context, cmd wish.Command) error {
 }
 
 // execute signs the records of w and adds them to the replica.
-func (n *Node) execute(cmd wish.Command) ([]record.ID, error) { return n.executeAt(cmd, time.Time{}) }
+func (n *Node) execute(cmd command.Command) ([]record.ID, error) {
+	return n.executeAt(cmd, time.Time{})
+}
 
-// executeAt is [Node.execute] with a value for [desk.Local.AskedAt].
-func (n *Node) executeAt(cmd wish.Command, asked time.Time) (ids []record.ID, err error) {
+// executeAt is [Node.execute] with a value for [view.Local.AskedAt].
+func (n *Node) executeAt(cmd command.Command, asked time.Time) (ids []record.ID, err error) {
 	n.Writing.SignAll() // the command must see what was typed
 	records, err := n.authorize(cmd, asked)
 	if err != nil {
@@ -112,7 +116,7 @@ func (n *Node) executeAt(cmd wish.Command, asked time.Time) (ids []record.ID, er
 }
 
 // authorize returns the statements of w if the rules allow all of them.
-func (n *Node) authorize(cmd wish.Command, asked time.Time) (records []wish.Unsigned, err error) {
+func (n *Node) authorize(cmd command.Command, asked time.Time) (records []command.Unsigned, err error) {
 	a, err := n.author()
 	if err != nil {
 		return nil, err
@@ -126,7 +130,7 @@ func (n *Node) authorize(cmd wish.Command, asked time.Time) (records []wish.Unsi
 
 // author returns the context in which the user's commands run, or the reason why
 // this node cannot write for the user.
-func (n *Node) author() (*wish.Author, error) {
+func (n *Node) author() (*command.Author, error) {
 	n.resumeWithoutPeer()
 	v := n.view()
 	switch {
@@ -141,8 +145,8 @@ func (n *Node) author() (*wish.Author, error) {
 		return nil, err
 	}
 	held := func(id record.ID) int64 { return n.replica.HeldSince(id, v.Now).UnixMilli() }
-	return &wish.Author{
-		View: v, Effects: wish.AllEffects, Key: n.cfg.DataDir.Device(),
+	return &command.Author{
+		View: v, Effects: service.AllEffects, Key: n.cfg.DataDir.Device(),
 		Words: n.cfg.DataDir.Secrets().Words, Held: held,
 	}, nil
 }

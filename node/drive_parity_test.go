@@ -13,10 +13,15 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/filesync"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/service/tellers"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/sync/bundle"
 	"coop/sync/replica"
 )
@@ -77,13 +82,13 @@ func (v *valley) plugIn(h, other *nodetest.House) {
 }
 
 // until syncs h with other until its view satisfies is. A drive gets one trip there and back.
-func (value *valley) until(h, other *nodetest.House, what string, is func(*desk.View) bool) {
+func (value *valley) until(h, other *nodetest.House, what string, is func(*view.View) bool) {
 	value.t.Helper()
 	if value.shared != nil {
 		// Like a real network, this dials again: two connections that open at once can close each other.
 		var dialled time.Time
 		isOther := func(p replica.Peer) bool { return p.Device == other.DataDir.Device().Public() }
-		h.Await(what, func(v *desk.View) bool {
+		h.Await(what, func(v *view.View) bool {
 			if !slices.ContainsFunc(v.Peers, isOther) && time.Since(dialled) > time.Second {
 				value.shared.Meet(h, other)
 				dialled = time.Now()
@@ -112,25 +117,25 @@ func (v *valley) wantIn(h *nodetest.House, name string) {
 
 func (v *valley) deliver(listing record.ID, from, to *nodetest.House) {
 	v.t.Helper()
-	v.until(to, from, "the listing", func(v *desk.View) bool { return v.State.Listings.Has(listing) })
+	v.until(to, from, "the listing", func(v *view.View) bool { return v.State.Listings.Has(listing) })
 }
 
 func (v *valley) pass(effect string) {
-	v.ana.Votes(v.ana.Does(wish.OpenProposal{Title: "Let us", Effects: []string{effect}}), proposal.Yes)
+	v.ana.Votes(v.ana.Does(decide.OpenProposal{Title: "Let us", Effects: []string{effect}}), proposal.Yes)
 }
 
 // approve has Ana approve the request of Chi's computer h by hand.
 func (v *valley) approve(h *nodetest.House) {
 	v.t.Helper()
 	v.until(v.ana, h, "the request", requests(1))
-	v.ana.Does(wish.Admit{Who: "Chi"})
+	v.ana.Does(people.Admit{Who: "Chi"})
 	v.wantIn(h, "Chi")
 }
 
 func (v *valley) wantPhoto(p listing.Photo, from, to *nodetest.House) {
 	v.t.Helper()
 	v.photos = true
-	v.until(to, from, "the photo", func(v *desk.View) bool {
+	v.until(to, from, "the photo", func(v *view.View) bool {
 		to.LookAt(p.Large)
 		return v.HasPhoto(p.Small) && v.HasPhoto(p.Large)
 	})
@@ -139,14 +144,14 @@ func (v *valley) wantPhoto(p listing.Photo, from, to *nodetest.House) {
 // comeBack has Bo, who is no longer in the co-op, return from the same data folder.
 func (v *valley) comeBack() {
 	v.t.Helper()
-	v.until(v.bo, v.ana, "the removal", func(v *desk.View) bool {
+	v.until(v.bo, v.ana, "the removal", func(v *view.View) bool {
 		return v.ShutOut != nil || v.LockedOut || !v.State.Committed.People.Stands(v.Device)
 	})
 	if err := v.bo.JoinAgainAs(start.JoinAs{Code: v.ana.Code(0), Kept: v.bo.Phrase()}); err != nil {
 		v.t.Fatal(err)
 	}
 	v.until(v.ana, v.bo, "the request", requests(1))
-	v.ana.Does(wish.Admit{Who: "Bo", Sure: true})
+	v.ana.Does(people.Admit{Who: "Bo", Sure: true})
 	v.wantIn(v.bo, "Bo")
 }
 
@@ -164,9 +169,9 @@ var valleyStories = map[string]func(v *valley){
 		v.deliver(v.ana.Does(offers("Bread")), v.ana, v.bo)
 		chi := v.join(start.JoinAs{Code: code, As: "Chi"})
 		v.until(v.bo, chi, "the request", requests(1))
-		v.bo.Does(wish.Admit{Who: "Chi"})
-		v.until(v.ana, v.bo, "the request", func(v *desk.View) bool { return v.State.People.Carried.Len() == 1 })
-		v.ana.Does(wish.Admit{Who: "Chi"})
+		v.bo.Does(people.Admit{Who: "Chi"})
+		v.until(v.ana, v.bo, "the request", func(v *view.View) bool { return v.State.People.Carried.Len() == 1 })
+		v.ana.Does(people.Admit{Who: "Chi"})
 		v.wantIn(chi, "Chi")
 	},
 	"second device": func(v *valley) { v.wantIn(v.join(start.JoinAs{Code: v.ana.DeviceCode(0), As: "desk"}), "Ana") },
@@ -182,7 +187,7 @@ var valleyStories = map[string]func(v *valley){
 	},
 	"spare phrase": func(v *valley) {
 		spare := start.NewWords()
-		v.bo.Does(wish.NameSpare{Spare: spare})
+		v.bo.Does(computer.NameSpare{Spare: spare})
 		v.deliver(v.bo.Does(offers("Bread")), v.bo, v.ana)
 		v.wantIn(v.join(start.JoinAs{Code: v.ana.RecoveryCode("Bo"), As: "Bo", Spare: spare}), "Bo")
 	},
@@ -198,7 +203,7 @@ var valleyStories = map[string]func(v *valley){
 		v.wantIn(nodetest.Restore(v.t, v.street(), v.bo.Backup(), v.bo.Phrase(), "new"), "Bo")
 	},
 	"return after leaving": func(v *valley) {
-		v.bo.Does(wish.Leave{Coop: "Willow Street"})
+		v.bo.Does(people.Leave{Coop: "Willow Street"})
 		v.comeBack()
 	},
 	"return after expulsion": func(v *valley) {
@@ -222,13 +227,13 @@ var valleyStories = map[string]func(v *valley){
 	},
 	"receipt": func(v *valley) {
 		p := must[listing.Photo](v.t)(v.ana.AddPhoto(red))
-		v.ana.Does(wish.ClaimExpense{Amount: "1", Note: "Paint", Receipts: []string{p.String()}})
+		v.ana.Does(payments.ClaimExpense{Amount: "1", Note: "Paint", Receipts: []string{p.String()}})
 		v.wantPhoto(p, v.ana, v.bo)
 	},
 	"photo of an article": func(v *valley) {
 		p := must[listing.Photo](v.t)(v.ana.AddPhoto(red))
-		v.ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Name: "Oil", Price: "8", Add: "1"}}})
-		v.ana.Does(wish.DescribeArticle{Article: "Oil", Photo: new(p.String())})
+		v.ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Name: "Oil", Price: "8", Add: "1"}}})
+		v.ana.Does(orders.DescribeArticle{Article: "Oil", Photo: new(p.String())})
 		v.wantPhoto(p, v.ana, v.bo)
 	},
 	"attachment after its proposal": func(v *valley) {
@@ -236,7 +241,7 @@ var valleyStories = map[string]func(v *valley){
 		f := proposeWithFile(v.ana, data)
 		v.deliver(v.ana.Does(offers("Bread")), v.ana, v.bo)
 		v.photos = true
-		v.until(v.bo, v.ana, "the file", func(v *desk.View) bool { return v.HasAttachment(f) })
+		v.until(v.bo, v.ana, "the file", func(v *view.View) bool { return v.HasAttachment(f) })
 		checkFile(v.t, v.bo, f, data)
 	},
 }
@@ -244,7 +249,7 @@ var valleyStories = map[string]func(v *valley){
 // awaitResults lets the notice periods of the open proposals pass, for Ana and for other.
 func (v *valley) awaitResults(other *nodetest.House) {
 	v.t.Helper()
-	v.ana.Await("the votes", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
+	v.ana.Await("the votes", func(v *view.View) bool { return len(v.State.Pending) == 0 })
 	for _, h := range []*nodetest.House{v.ana, other} {
 		h.Close()
 		h.Sleep(20 * day)
@@ -254,7 +259,7 @@ func (v *valley) awaitResults(other *nodetest.House) {
 		v.t.Fatal(err)
 	}
 	other.Reopen()
-	v.until(v.ana, other, "the result", func(v *desk.View) bool {
+	v.until(v.ana, other, "the result", func(v *view.View) bool {
 		return v.State.Committed.Proposals.Undecided.Len() == 0
 	})
 }
@@ -282,7 +287,7 @@ func TestRecoveryByDriveNeedsACurrentMembersPhrase(t *testing.T) {
 	if opens(stranger) || !opens(own) {
 		t.Errorf("the file opens with another phrase: %v, and with Bo's: %v", opens(stranger), opens(own))
 	}
-	v.bo.Does(wish.Leave{Coop: "Willow Street"})
+	v.bo.Does(people.Leave{Coop: "Willow Street"})
 	v.plugIn(v.bo, v.ana)
 	if v.plugIn(v.ana, v.bo); opens(own) {
 		t.Error("the file opens for Bo's new device after he left")
@@ -320,9 +325,9 @@ func TestDriveGetsPhotosFromItsVillage(t *testing.T) {
 
 func TestWaitingForTheDriveIsNoReasonToReplaceTellers(t *testing.T) {
 	_, bo, _ := offlineCoop(t)
-	bo.Does(wish.OpenProposal{Title: "Sell the van"})
+	bo.Does(decide.OpenProposal{Title: "Sell the van"})
 	for days, want := range map[time.Duration]bool{8: false, 22: true} {
-		got := nodetest.Ask(bo, func(v *desk.View) *reason.Reason { v.Now = v.Now.Add(days * day); return v.Stuck() })
+		got := nodetest.Ask(bo, func(v *view.View) *reason.Reason { v.Now = v.Now.Add(days * day); return tellers.Stuck(v) })
 		if (got != nil) != want {
 			t.Errorf("after %d days: %v", days, got)
 		}

@@ -7,9 +7,9 @@ import (
 
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
 	"coop/node/filesync"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // carryDrive takes a sync file from each node to the next.
@@ -43,7 +43,7 @@ func offlineCoop(t *testing.T) (ana, bo *nodetest.House, restartAfter func(time.
 func TestVoteByDriveLastsItsDaysAfterAWrongClock(t *testing.T) {
 	ana, bo, restartAfter := offlineCoop(t)
 	restartAfter(5*day, ana, bo)
-	poll := bo.Does(wish.OpenProposal{Title: "Sell the van", Days: 14})
+	poll := bo.Does(decide.OpenProposal{Title: "Sell the van", Days: 14})
 	bo.Votes(poll, proposal.Yes)
 	wrong := time.Unix(1000, 0).Sub(ana.Now())
 	restartAfter(wrong, ana)
@@ -55,7 +55,7 @@ func TestVoteByDriveLastsItsDaysAfterAWrongClock(t *testing.T) {
 		if p, _ := bo.See().State.Proposals.Proposals.Get(poll); p.Status != want {
 			t.Fatalf("after %v the vote is %v, want %v", ana.Now().Sub(trusted), p.Status, want)
 		}
-		held := nodetest.Ask(ana, func(v *desk.View) time.Time { since, _ := v.Coop.HeldSince(v.Device, poll); return since })
+		held := nodetest.Ask(ana, func(v *view.View) time.Time { since, _ := v.Coop.HeldSince(v.Device, poll); return since })
 		if held.Sub(trusted).Abs() > time.Hour {
 			t.Errorf("the teller counts from %v, want %v", held, trusted)
 		}

@@ -9,8 +9,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 const marker = "Quince-Lane-17"
@@ -36,15 +36,15 @@ func TestErasedContentRemainsInNoFile(t *testing.T) {
 	bo.AwaitPhotos(true, photos[0].Small)
 	street.Part(bo)
 	ana.Reopen() // it is now in a store table and the cache; the edit will be in a log
-	ana.Does(wish.EditListing{ID: id.String(),
-		Listing: wish.Listing{Text: new(marker), Photos: &[]string{photos[0].String()}}})
+	ana.Does(market.EditListing{ID: id.String(),
+		Listing: market.Listing{Text: new(marker), Photos: &[]string{photos[0].String()}}})
 	if in := ana.FilesWith([]byte(marker)); len(in) < 3 {
 		t.Fatalf("the search finds it only in %v", in)
 	}
-	bo.Refuses(wish.Erase{ID: id.String()}, "erase/of-another")
-	ana.Does(wish.Erase{ID: id.String()})
+	bo.Refuses(market.Erase{ID: id.String()}, "erase/of-another")
+	ana.Does(market.Erase{ID: id.String()})
 	awaitErased(t, ana)
-	ana.Refuses(wish.Erase{ID: id.String()}, "erase/gone")
+	ana.Refuses(market.Erase{ID: id.String()}, "erase/gone")
 
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
@@ -53,7 +53,7 @@ func TestErasedContentRemainsInNoFile(t *testing.T) {
 		awaitErased(t, h)
 		h.Reopen()
 		h.AwaitPhotos(false, photos[0].Small, photos[0].Large, photos[1].Small, photos[1].Large)
-		h.Await("the other listing", func(v *desk.View) bool { return v.State.Listings.Len() == 1 })
+		h.Await("the other listing", func(v *view.View) bool { return v.State.Listings.Len() == 1 })
 	}
 	ana.AwaitPhotos(true, photos[2].Small, photos[2].Large)
 }
@@ -64,10 +64,10 @@ func TestEditNamesBaseWhileBodyIsMissing(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	gone, _ := ana.Offers("Bread")
 	id, _ := ana.Offers("Eggs")
-	ana.Does(wish.Erase{ID: gone.String()})
-	ana.Await("the minutes", func(v *desk.View) bool { return v.State.Erased.Has(gone) })
-	edit := ana.Does(wish.CloseListing{ID: id.String()})
-	e, _ := document.DecodeEdit(nodetest.Ask(ana, func(v *desk.View) []byte {
+	ana.Does(market.Erase{ID: gone.String()})
+	ana.Await("the minutes", func(v *view.View) bool { return v.State.Erased.Has(gone) })
+	edit := ana.Does(market.CloseListing{ID: id.String()})
+	e, _ := document.DecodeEdit(nodetest.Ask(ana, func(v *view.View) []byte {
 		ref, _ := v.Coop.History().Find(edit)
 		return v.Load(ref).Body
 	}))
@@ -81,8 +81,8 @@ func TestEditNamesBaseWhileBodyIsMissing(t *testing.T) {
 func TestListingCannotBeProposalText(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	id, _ := ana.Offers("Bread")
-	nodetest.Refuse(t, nodetest.Ask(ana, func(v *desk.View) error {
-		_, err := desk.TextOf(v.Coop, proposal.Proposal{Doc: id, Version: []record.ID{id}})
+	nodetest.Refuse(t, nodetest.Ask(ana, func(v *view.View) error {
+		_, err := view.TextOf(v.Coop, proposal.Proposal{Doc: id, Version: []record.ID{id}})
 		return err
 	}), "document/unknown")
 }
@@ -94,11 +94,11 @@ func TestErasingSparesOthersPhotos(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	id, photos := ana.Offers("Bread", red)
-	ana.Does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Photos: &[]string{}}})
+	ana.Does(market.EditListing{ID: id.String(), Listing: market.Listing{Photos: &[]string{}}})
 	copied, _ := bo.Offers(marker, red)
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.Erase{ID: copied.String()})
-	ana.Await("the minutes", func(v *desk.View) bool { return v.State.Erased.Has(copied) })
+	bo.Does(market.Erase{ID: copied.String()})
+	ana.Await("the minutes", func(v *view.View) bool { return v.State.Erased.Has(copied) })
 	ana.Reopen()
 	ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
 }

@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/health"
+	"coop/node/view"
 )
 
 // maxEvents is the number of events kept for the user. The log receives all of them.
@@ -25,12 +25,12 @@ type eventLog struct {
 }
 
 type eventEntry struct {
-	desk.Event
+	view.Event
 	applicant record.Key // the device whose request the event announces, or zero
 }
 
 // recent returns a copy of the events, oldest first.
-func (l *eventLog) recent() (events []desk.Event) {
+func (l *eventLog) recent() (events []view.Event) {
 	for _, e := range l.entries {
 		events = append(events, e.Event)
 	}
@@ -38,16 +38,16 @@ func (l *eventLog) recent() (events []desk.Event) {
 }
 
 // say notifies the user.
-func (l *eventLog) say(what *reason.Reason) { l.add(desk.Event{What: what}, record.Key{}) }
+func (l *eventLog) say(what *reason.Reason) { l.add(view.Event{What: what}, record.Key{}) }
 
 // accuse notifies the user of something that no honest peer does.
 func (l *eventLog) accuse(what *reason.Reason) {
-	l.add(desk.Event{What: what, Trouble: true}, record.Key{})
+	l.add(view.Event{What: what, Trouble: true}, record.Key{})
 }
 
 // announce notifies the user of a join or recovery request from applicant.
 func (l *eventLog) announce(what *reason.Reason, applicant record.Key) {
-	l.add(desk.Event{What: what}, applicant)
+	l.add(view.Event{What: what}, applicant)
 }
 
 // withdraw removes the announcements of applicant's requests.
@@ -57,7 +57,7 @@ func (l *eventLog) withdraw(applicant record.Key) {
 
 // add appends an event. A repeated event replaces its earlier occurrence, so a
 // peer that causes the same event again and again cannot push out the others.
-func (l *eventLog) add(e desk.Event, applicant record.Key) {
+func (l *eventLog) add(e view.Event, applicant record.Key) {
 	l.log.Info(e.What.Error())
 	e.Time = l.now()
 	l.entries = slices.DeleteFunc(l.entries, func(o eventEntry) bool { return o.What.Equal(*e.What) })

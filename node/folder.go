@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"time"
 
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // carriageName is the small value that holds the [carriage].
@@ -30,7 +30,7 @@ type carriage struct {
 	FirstCopy, LastCopy int64
 }
 
-// filesTravel returns the value of [desk.Local.FilesTravel] for a node that last synced at the given time.
+// filesTravel returns the value of [view.Local.FilesTravel] for a node that last synced at the given time.
 func (c carriage) filesTravel(synced time.Time) bool {
 	recent := func(at int64) bool { return at != 0 && synced.Sub(time.UnixMilli(at)) < carriageLasts }
 	isCopied := c.LastCopy > c.FirstCopy && recent(c.LastCopy)
@@ -59,7 +59,7 @@ func (n *Node) noteFileByHand() {
 }
 
 // SetFolder tells the node the state of its shared folder, for views. The caller must not modify f afterwards.
-func (n *Node) SetFolder(ctx context.Context, f desk.Folder) error {
+func (n *Node) SetFolder(ctx context.Context, f view.Folder) error {
 	return n.read(ctx, func() {
 		c := n.files.carriage
 		if f.Path != "" {

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/fromhome/portmap"
 	"coop/sync/fromhome/reach"
 	"coop/sync/fromhome/rendezvous"
@@ -101,7 +101,7 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 	c.Devices = map[record.Key]rendezvous.Device{}
 	for key := range committed.Devices.All() {
 		if key != own && n.coop.Stands(key) {
-			wrote := (&desk.View{Coop: n.coop}).Wrote(key)
+			wrote := (&view.View{Coop: n.coop}).Wrote(key)
 			hasRecords := !wrote.IsZero() || n.others.Shared[key] > 0
 			c.Devices[key] = rendezvous.Device{
 				Active: n.cfg.Now().Sub(wrote) < activeFor, Unmet: !hasRecords,
@@ -120,7 +120,7 @@ func (f *fromHome) describeCoop(invitations []rendezvous.Invitation) (c rendezvo
 // It may never see the commitment, because they then refuse its sessions.
 func (f *fromHome) hasDeparted(own record.Key) bool {
 	state := f.n.coop.State()
-	user, isGone := (&desk.View{State: state, Device: own}).FormerMember()
+	user, isGone := (&view.View{State: state, Device: own}).FormerMember()
 	if !isGone || slices.Contains(state.Committed.People.Tellers, own) {
 		return false
 	}

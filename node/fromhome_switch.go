@@ -11,7 +11,7 @@ import (
 
 // SetFromHome turns syncing from home on or off for this co-op on this computer, now and after restarts. While it is
 // on, a computer leaves notes on the Mainline DHT, and a phone dials computers with an open port; see
-// docs/protocol/from-home.md. [coop/node/desk.Local.FromHome] reports how that goes.
+// docs/protocol/from-home.md. [coop/node/view.Local.FromHome] reports how that goes.
 func (n *Node) SetFromHome(ctx context.Context, c reach.Choice) error {
 	if n.cfg.Phone {
 		return n.switchPhone(ctx, c.On)

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"coop/node/wish"
+	"coop/node/service/people"
 )
 
 type behalfKey struct{}
@@ -22,6 +22,6 @@ func Behalf(ctx context.Context) string {
 }
 
 // InviteHousehold creates an invitation for one person, who becomes the user's helper on joining.
-func (n *Node) InviteHousehold(ctx context.Context, lasts time.Duration, p wish.Powers) (Invited, error) {
+func (n *Node) InviteHousehold(ctx context.Context, lasts time.Duration, p people.Powers) (Invited, error) {
 	return n.invite(ctx, 1, lasts, p.Invitation)
 }

@@ -7,9 +7,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/internal/trustee"
 	"coop/node/keys"
+	"coop/node/service/computer"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -39,11 +39,11 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 	case invite != nil:
 		own, notOwn := member.ParseDeviceGrant(c.JoinRequest)
 		c.Joined = func(held *coop.Coop) bool {
-			return desk.Holds(held, *invite) &&
+			return computer.Holds(held, *invite) &&
 				(held.Stands(key.Public()) || (notOwn == nil && held.MayAdd(own.Root, own.Device)))
 		}
-	case !desk.Reaches(n.coop, secrets.Kept.Anchors):
-		c.Joined = func(held *coop.Coop) bool { return desk.Refilled(held, secrets.Kept.Anchors) }
+	case !computer.Reaches(n.coop, secrets.Kept.Anchors):
+		c.Joined = func(held *coop.Coop) bool { return computer.Refilled(held, secrets.Kept.Anchors) }
 	}
 	return c, nil
 }

@@ -13,9 +13,10 @@ import (
 	"coop/crdt/coop"
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/computer"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 // homeDir returns a house's data directory.
@@ -69,14 +70,14 @@ func TestLostStoreIsRefilledFromPeers(t *testing.T) {
 		nodetest.Refuse(t, h.TrustHome(t.Context()), "home/nothing-to-trust")
 		h.Reopen() // also after a restart
 		street.Meet(ana, bo, chi)
-		h.Await("it signs again", func(v *desk.View) bool { return v.Joined && v.Broken == nil && v.State.Records > 5 })
+		h.Await("it signs again", func(v *view.View) bool { return v.Joined && v.Broken == nil && v.State.Records > 5 })
 		if err := pears(t, h); err != nil {
 			t.Errorf("%s, whose store was lost: %v", h.Name, err)
 		}
 		nodetest.AwaitSame(ana, bo, chi)
 	}
 	found := misbehaviourReports(chi) // a vote may come late
-	if slices.ContainsFunc(found, func(f desk.Trouble) bool { return f.Kind == coop.TroubleFork }) {
+	if slices.ContainsFunc(found, func(f computer.Trouble) bool { return f.Kind == coop.TroubleFork }) {
 		t.Errorf("troubles: %v", found)
 	}
 }
@@ -102,7 +103,7 @@ func TestDiskRollbackIsDetected(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		bo.Await("it signs again", func(v *desk.View) bool { return v.Broken == nil })
+		bo.Await("it signs again", func(v *view.View) bool { return v.Broken == nil })
 		if err := pears(t, bo); err != nil {
 			t.Error(err)
 		}
@@ -127,7 +128,7 @@ func TestRebootedDeviceSeeksPeerBeforeSigning(t *testing.T) {
 	bo.Reopen()
 	street.Meet(ana, bo)
 	for _, h := range []*nodetest.House{ana, bo} {
-		h.Await("it has asked", func(v *desk.View) bool { return v.Broken == nil })
+		h.Await("it has asked", func(v *view.View) bool { return v.Broken == nil })
 	}
 	bo.Close()
 	simulateReboot(t)
@@ -135,7 +136,7 @@ func TestRebootedDeviceSeeksPeerBeforeSigning(t *testing.T) {
 	bo.Refuses(offers("Pears"), "home/unasked") // before it has searched for peers
 	bo.Sleep(16e9)
 	bo.See() // the next input makes the node notice the time
-	bo.Await("it has looked for somebody", func(v *desk.View) bool { return v.Broken == nil })
+	bo.Await("it has looked for somebody", func(v *view.View) bool { return v.Broken == nil })
 	bo.Reopen()
 	if err := pears(t, bo); err != nil {
 		t.Errorf("at the next start: %v", err)
@@ -164,10 +165,10 @@ func TestUnwritableMarkerIsRetriedAtIntervals(t *testing.T) {
 		t.Fatal(err)
 	}
 	ahead.Store(int64(time.Minute)) // no peer is reachable
-	var v *desk.View
+	var v *view.View
 	look := func() {
 		t.Helper()
-		if err := n.Read(t.Context(), func(seen *desk.View) { v = seen }); err != nil {
+		if err := n.Read(t.Context(), func(seen *view.View) { v = seen }); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/view"
 )
 
 // maxHostWait is how long [Node.MeetHost] waits for a join request. It outlasts the pause after a refused one.
@@ -27,7 +27,7 @@ func (n *Node) MeetHost(ctx context.Context, name, addr string) (device record.K
 	_, id, _ := strings.Cut(addr, "/p2p/")
 	for end := time.Now().Add(maxHostWait); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
 		var owner member.Member
-		err := n.doWithView(ctx, func(v *desk.View) error {
+		err := n.doWithView(ctx, func(v *view.View) error {
 			device, owner = deviceOfPeer(v, id)
 			return ctx.Err()
 		})
@@ -45,7 +45,7 @@ func (n *Node) MeetHost(ctx context.Context, name, addr string) (device record.K
 
 // deviceOfPeer returns the device with a peer id if it is authorized or has asked to join, and otherwise zero. The
 // owner of one that has asked has only a root key.
-func deviceOfPeer(v *desk.View, id string) (device record.Key, owner member.Member) {
+func deviceOfPeer(v *view.View, id string) (device record.Key, owner member.Member) {
 	for _, p := range v.Peers {
 		if !strings.HasSuffix(v.Where[p.Session], id) {
 			continue

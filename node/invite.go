@@ -7,10 +7,11 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/idempotency"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/view"
 )
 
 // Invited describes a new invitation.
@@ -28,20 +29,20 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 	if uses < 1 || uses > member.MaxUses {
 		return out, reason.New("invite/uses", uses, member.MaxUses)
 	}
-	return n.invite(ctx, uses, lasts, func(a *wish.Author, code member.Invite) ([]wish.Unsigned, error) {
+	return n.invite(ctx, uses, lasts, func(a *command.Author, code member.Invite) ([]command.Unsigned, error) {
 		always := a.State.People.Bylaws.Text(member.JoinApproval) == member.ApproveAlways
 		body := member.NewInvite(code.Key().Public(), uint32(uses), code.Expires, asks || always)
-		return []wish.Unsigned{{Kind: member.KindInvite, Body: body}}, nil
+		return []command.Unsigned{{Kind: member.KindInvite, Body: body}}, nil
 	})
 }
 
 // invite creates a code, and signs the statement that issue returns for it.
 func (n *Node) invite(
 	ctx context.Context, uses int, lasts time.Duration,
-	issue func(*wish.Author, member.Invite) ([]wish.Unsigned, error),
+	issue func(*command.Author, member.Invite) ([]command.Unsigned, error),
 ) (out Invited, err error) {
 	var code member.Invite
-	ids, err := n.Do(ctx, commandFunc(func(a *wish.Author) ([]wish.Unsigned, error) {
+	ids, err := n.Do(ctx, commandFunc(func(a *command.Author) ([]command.Unsigned, error) {
 		if code, err = n.newCode(ctx, a.View, lasts); err != nil {
 			return nil, err
 		}
@@ -63,10 +64,10 @@ func (n *Node) invite(
 	return Invited{ID: ids[0], Code: code.String(), Uses: uses, Expires: time.UnixMilli(code.Expires)}, nil
 }
 
-// commandFunc adapts a function to [wish.Command].
-type commandFunc func(*wish.Author) ([]wish.Unsigned, error)
+// commandFunc adapts a function to [command.Command].
+type commandFunc func(*command.Author) ([]command.Unsigned, error)
 
-func (m commandFunc) Records(a *wish.Author) ([]wish.Unsigned, error) { return m(a) }
+func (m commandFunc) Records(a *command.Author) ([]command.Unsigned, error) { return m(a) }
 
 // InviteOne creates an invitation for one device and writes no record.
 //
@@ -75,7 +76,7 @@ func (m commandFunc) Records(a *wish.Author) ([]wish.Unsigned, error) { return m
 // and the recovery phrase. That member can use it to ask for new keys, which the
 // co-op must vote on: the invitation alone grants nothing.
 func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) (out Invited, err error) {
-	return n.inviteDevice(ctx, lasts, func(a *wish.Author, code *member.Invite) error {
+	return n.inviteDevice(ctx, lasts, func(a *command.Author, code *member.Invite) error {
 		if lost == "" {
 			return bindToOwnMember(n.cfg.DataDir, a, code)
 		}
@@ -86,7 +87,7 @@ func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) 
 // InviteWithPhrase creates an invitation for another device of the user, on which they enter their recovery phrase.
 // This node need not store the phrase, and need not approve the device.
 func (n *Node) InviteWithPhrase(ctx context.Context, lasts time.Duration) (Invited, error) {
-	return n.inviteDevice(ctx, lasts, func(a *wish.Author, code *member.Invite) error {
+	return n.inviteDevice(ctx, lasts, func(a *command.Author, code *member.Invite) error {
 		code.Member = a.Me.ID
 		code.MarkAddition()
 		return nil
@@ -95,7 +96,7 @@ func (n *Node) InviteWithPhrase(ctx context.Context, lasts time.Duration) (Invit
 
 // inviteDevice creates a code that has no record, and calls bind to say whose it is.
 func (n *Node) inviteDevice(
-	ctx context.Context, lasts time.Duration, bind func(*wish.Author, *member.Invite) error,
+	ctx context.Context, lasts time.Duration, bind func(*command.Author, *member.Invite) error,
 ) (out Invited, err error) {
 	var code member.Invite
 	err = n.do(ctx, func() error {
@@ -121,7 +122,7 @@ func (n *Node) inviteDevice(
 
 // bindToOwnMember turns code into an invitation for another device of the user,
 // and remembers it until it is used.
-func bindToOwnMember(dataDir *keys.DataDir, a *wish.Author, code *member.Invite) error {
+func bindToOwnMember(dataDir *keys.DataDir, a *command.Author, code *member.Invite) error {
 	if a.Words == "" {
 		return reason.New("words/not-here")
 	}
@@ -131,8 +132,8 @@ func bindToOwnMember(dataDir *keys.DataDir, a *wish.Author, code *member.Invite)
 
 // bindToLostMember turns code into a recovery invitation for the member named by
 // typed.
-func bindToLostMember(a *wish.Author, typed string, code *member.Invite) error {
-	who, err := desk.FindMember(a.State, typed)
+func bindToLostMember(a *command.Author, typed string, code *member.Invite) error {
+	who, err := view.FindMember(a.State, typed)
 	if err == nil && who.Gone() {
 		err = reason.New("recover/gone", who.ID)
 	}
@@ -145,7 +146,7 @@ func bindToLostMember(a *wish.Author, typed string, code *member.Invite) error {
 
 // newCode returns an invitation that pins the co-op's current state. If lasts is
 // zero, the bylaws set its lifetime.
-func (n *Node) newCode(ctx context.Context, v *desk.View, lasts time.Duration) (member.Invite, error) {
+func (n *Node) newCode(ctx context.Context, v *view.View, lasts time.Duration) (member.Invite, error) {
 	if err := n.clock.Trusted(); err != nil {
 		return member.Invite{}, err
 	}
@@ -157,7 +158,7 @@ func (n *Node) newCode(ctx context.Context, v *desk.View, lasts time.Duration) (
 		Coop: people.Coop, CoopName: people.Name, Seed: idempotency.Seed(ctx, n.cfg.DataDir.Secrets().Transport),
 		Secret:  n.cfg.DataDir.Secrets().Network,
 		Addrs:   n.addrsForInvite(),
-		Anchors: desk.AnchorsHash(v.Coop.Log().Anchors()), Leader: v.State.Last, Agreement: people.Agreement,
+		Anchors: computer.AnchorsHash(v.Coop.Log().Anchors()), Leader: v.State.Last, Agreement: people.Agreement,
 		Expires: v.Now.Add(lasts).UnixMilli(),
 	}
 	return code, code.Check()

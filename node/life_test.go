@@ -9,8 +9,12 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -24,24 +28,24 @@ func TestSeatMovesToAnotherDevice(t *testing.T) {
 	phone.Await("joined", nodetest.Joined)
 	teller := func(h *nodetest.House, name string) {
 		t.Helper()
-		h.Await(name+" keeps the minutes", func(v *desk.View) bool {
-			tellers := nodetest.Ask(h, (*desk.View).Tellers)
+		h.Await(name+" keeps the minutes", func(v *view.View) bool {
+			tellers := nodetest.Ask(h, tellers.Tellers)
 			return len(v.State.Pending) == 0 && len(tellers) == 1 && tellers[0].Device.Name == name
 		})
 	}
-	ana.Does(wish.PassSeat{To: "phone"})
+	ana.Does(computer.PassSeat{To: "phone"})
 	teller(phone, "phone")
-	ana.Does(wish.PassSeat{To: "laptop"})
+	ana.Does(computer.PassSeat{To: "laptop"})
 	teller(ana, "laptop")
 
 	// The laptop is lost, and with it the only stored copy of the recovery
 	// phrase.
 	street.Part(ana)
-	id := phone.Does(wish.RevokeDevice{Device: "laptop", SeatTo: "phone", Words: ana.Phrase()})
+	id := phone.Does(computer.RevokeDevice{Device: "laptop", SeatTo: "phone", Words: ana.Phrase()})
 	waitsFor := func() *reason.Reason {
-		return nodetest.Ask(phone, func(v *desk.View) *reason.Reason { return v.WaitsFor(id) })
+		return nodetest.Ask(phone, func(v *view.View) *reason.Reason { return tellers.WaitsFor(v, id) })
 	}
-	wrote := nodetest.Ask(phone, func(v *desk.View) desk.Teller { return v.Tellers()[0] }).Wrote
+	wrote := nodetest.Ask(phone, func(v *view.View) tellers.Teller { return tellers.Tellers(v)[0] }).Wrote
 	want := reason.New("waits/only", []*reason.Reason{reason.New("teller/wrote", ana.See().Device, wrote)})
 	if got := waitsFor(); got == nil || !got.Equal(*want) {
 		t.Errorf("a seat passed by another computer: got %v, want %v", got, want)
@@ -70,26 +74,26 @@ func TestReturnedMemberNeedsPhraseToReplaceTellers(t *testing.T) {
 		table.Await("in", nodetest.Joined)
 		return table
 	}
-	signs := func(h *nodetest.House, file []byte) wish.ForcedChangeProgress {
+	signs := func(h *nodetest.House, file []byte) tellers.ForcedChangeProgress {
 		t.Helper()
-		return must[wish.ForcedChangeProgress](t)(h.ForceChange(t.Context(), wish.SignForcedChange{File: file}))
+		return must[tellers.ForcedChangeProgress](t)(h.ForceChange(t.Context(), tellers.SignForcedChange{File: file}))
 	}
-	file := must[wish.ForcedChangeProgress](t)(bo.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}})).File
-	other := wish.ReplaceTellers{Tellers: []string{"Dora"}}
+	file := must[tellers.ForcedChangeProgress](t)(bo.ForceChange(t.Context(), tellers.ReplaceTellers{Tellers: []string{"Bo"}})).File
+	other := tellers.ReplaceTellers{Tellers: []string{"Dora"}}
 	_, err := bo.ForceChange(t.Context(), other)
 	nodetest.Refuse(t, err, "reseat/signed-other")
 	other.Again = true
-	must[wish.ForcedChangeProgress](t)(bo.ForceChange(t.Context(), other))
-	_, err = bo.ForceChange(t.Context(), wish.SignForcedChange{File: file[1:]})
+	must[tellers.ForcedChangeProgress](t)(bo.ForceChange(t.Context(), other))
+	_, err = bo.ForceChange(t.Context(), tellers.SignForcedChange{File: file[1:]})
 	nodetest.Refuse(t, err, "reseat/file")
 
 	forgot := back(dora)
 	if err := forgot.ForgetWords(t.Context(), ""); err != nil {
 		t.Fatal(err)
 	}
-	_, err = forgot.ForceChange(t.Context(), wish.SignForcedChange{File: file})
+	_, err = forgot.ForceChange(t.Context(), tellers.SignForcedChange{File: file})
 	nodetest.Refuse(t, err, "reseat/sign-elsewhere")
-	looked := must[wish.ForcedChangeProgress](t)(forgot.ForceChange(t.Context(), wish.SignForcedChange{File: file, Look: true}))
+	looked := must[tellers.ForcedChangeProgress](t)(forgot.ForceChange(t.Context(), tellers.SignForcedChange{File: file, Look: true}))
 	if len(looked.Signed) != 1 || looked.Signed[0] != bo.See().Me.ID || len(looked.Missing) != 3 || looked.Needs != 3 {
 		t.Errorf("who only looks sees %+v", looked)
 	}
@@ -102,7 +106,7 @@ func TestReturnedMemberNeedsPhraseToReplaceTellers(t *testing.T) {
 		t.Errorf("%d of %d have signed, and it is not done", len(r.Signed), r.Needs)
 	}
 	street.Meet(bo, dora)
-	bo.Await("the minutes go on", func(v *desk.View) bool { return len(v.State.Pending) == 0 && v.State.ForcedBy == r.ID })
+	bo.Await("the minutes go on", func(v *view.View) bool { return len(v.State.Pending) == 0 && v.State.ForcedBy == r.ID })
 }
 
 // TestRecoveryRequestsAreBounded checks that only a few recovery requests per member are
@@ -123,7 +127,7 @@ func TestRecoveryRequestsAreBounded(t *testing.T) {
 	if len(spoken) != len(tables) {
 		t.Errorf("%d cards have %d different words: %v", len(tables), len(spoken), spoken)
 	}
-	shown, hidden := ana.Await("all cards", func(v *desk.View) bool { return len(v.PendingJoins()) == len(tables) }).AwaitingAdmission()
+	shown, hidden := people.AwaitingAdmission(ana.Await("all cards", func(v *view.View) bool { return len(v.PendingJoins()) == len(tables) }))
 	if len(shown) != 4 || hidden != 2 {
 		t.Errorf("%d cards are shown, and %d hidden", len(shown), hidden)
 	}
@@ -133,19 +137,19 @@ func TestRecoveryRequestsAreBounded(t *testing.T) {
 		}
 	}
 	last := tables[len(tables)-1].See()
-	open := wish.OpenProposal{
+	open := decide.OpenProposal{
 		Title: "New keys", Effects: []string{"recover:Bo," + strings.ReplaceAll(strings.ToUpper(last.VerificationCode()), " ", "-")},
 	}
 	id := ana.Does(open)
 	p, _ := ana.See().State.Proposals.Proposals.Get(id)
 	request, err := member.ParseJoinRequest(p.Effects[0].Body)
-	if err != nil || request.Device != last.Device || desk.WordsOf(p.Effects[0].Body) != last.VerificationCode() {
+	if err != nil || request.Device != last.Device || view.WordsOf(p.Effects[0].Body) != last.VerificationCode() {
 		t.Errorf("the words found the card of %s, %v", request.Device.Short(), err)
 	}
 	for _, table := range tables {
 		street.Part(table)
 	}
-	ana.Await("no card", func(v *desk.View) bool { return len(v.PendingJoins()) == 0 })
+	ana.Await("no card", func(v *view.View) bool { return len(v.PendingJoins()) == 0 })
 	ana.Refuses(open, "card/no-such-words", last.VerificationCode())
 }
 
@@ -162,15 +166,15 @@ func TestVoteRecoversLostAccount(t *testing.T) {
 		t.Error("the desk has no words of its own")
 	}
 	street.Meet(ana, table)
-	request := ana.Await("a card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 }).PendingJoins()[0]
+	request := ana.Await("a card", func(v *view.View) bool { return len(v.PendingJoins()) == 1 }).PendingJoins()[0]
 	if request.Request.Device != table.See().Device || request.Words() != table.See().VerificationCode() {
 		t.Errorf("the card is of %s, with the words %q", request.Request.Device.Short(), request.Words())
 	}
 	wants := func(h *nodetest.House) *reason.Reason {
-		return nodetest.Ask(h, func(v *desk.View) *reason.Reason { return v.Wants(v.PendingJoins()[0]) })
+		return nodetest.Ask(h, func(v *view.View) *reason.Reason { return people.Wants(v, v.PendingJoins()[0]) })
 	}
-	table.Await("a reason to wait", func(v *desk.View) bool { return nodetest.Says(v.Waits, replica.WaitDecision) })
-	ana.Refuses(wish.Admit{Who: request.Request.Device.Short()}, "card/recovers")
+	table.Await("a reason to wait", func(v *view.View) bool { return nodetest.Says(v.Waits, replica.WaitDecision) })
+	ana.Refuses(people.Admit{Who: request.Request.Device.Short()}, "card/recovers")
 
 	nodetest.Decide([]string{"recover:Bo," + request.Request.Device.Short()}, ana, chi)
 	v := table.Await("joined", nodetest.Joined)
@@ -181,27 +185,27 @@ func TestVoteRecoversLostAccount(t *testing.T) {
 		t.Errorf("%d cards wait at the door", n)
 	}
 	nodetest.AwaitSame(ana, chi, table)
-	table.Does(wish.Pay{Who: "Ana", Amount: "1"})
+	table.Does(payments.Pay{Who: "Ana", Amount: "1"})
 
 	// A teller gives up the seat in the same proposal.
 	tablet := nodetest.Join(t, street, chi.RecoveryCode("Ana"), "Ana's tablet")
 	street.Meet(chi, tablet)
-	request = chi.Await("a card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 }).PendingJoins()[0]
+	request = chi.Await("a card", func(v *view.View) bool { return len(v.PendingJoins()) == 1 }).PendingJoins()[0]
 	advised := nodetest.Within(wants(chi), "recover/propose-seat")
 	if advised == nil || advised.Args[0].ID() != ana.See().Me.ID || advised.Args[1].Key() != request.Request.Device {
 		t.Fatalf("of somebody who keeps the minutes, the card asks %v", wants(chi))
 	}
 	effect := "recover:Ana," + request.Request.Device.Short()
-	refused := chi.Try(t.Context(), wish.OpenProposal{Title: "x", Effects: []string{effect}})
+	refused := chi.Try(t.Context(), decide.OpenProposal{Title: "x", Effects: []string{effect}})
 	if again := nodetest.Within(reason.Of(refused), "recover/propose-seat"); again == nil || !again.Equal(*advised) {
 		t.Errorf("refused, it advises %v, not %v", refused, advised)
 	}
 	var seats []string
 	for _, key := range advised.Args[2].List() {
-		seats = append(seats, desk.TypedSeat(chi.See().State, key.Key()))
+		seats = append(seats, view.TypedSeat(chi.See().State, key.Key()))
 	}
 	if slices.Contains(seats, "Ana") {
 		t.Errorf("Ana, who lost all, is to keep the minutes: %v", seats)
 	}
-	chi.Does(wish.OpenProposal{Title: "x", Effects: []string{"tellers:" + strings.Join(seats, ","), effect}})
+	chi.Does(decide.OpenProposal{Title: "x", Effects: []string{"tellers:" + strings.Join(seats, ","), effect}})
 }

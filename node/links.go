@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -18,7 +18,7 @@ type measuringNetwork interface {
 }
 
 // links describes the connections of the sessions in where, and those that are being set up.
-func (n *Node) links(network measuringNetwork, where map[replica.SessionID]string) (l desk.Links) {
+func (n *Node) links(network measuringNetwork, where map[replica.SessionID]string) (l view.Links) {
 	if sharing, ok := network.(sharingNetwork); ok {
 		l.Carried = sharing.Carried()
 	}
@@ -26,9 +26,9 @@ func (n *Node) links(network measuringNetwork, where map[replica.SessionID]strin
 	for _, addr := range network.Connecting() {
 		answering[peerIDOf(addr)] = true
 	}
-	l.Sessions = make(map[replica.SessionID]desk.Link, len(where))
+	l.Sessions = make(map[replica.SessionID]view.Link, len(where))
 	for id, addr := range where {
-		l.Sessions[id] = desk.Link{RoundTrip: network.RoundTrip(id), Connecting: answering[peerIDOf(addr)]}
+		l.Sessions[id] = view.Link{RoundTrip: network.RoundTrip(id), Connecting: answering[peerIDOf(addr)]}
 	}
 	if len(answering) == 0 {
 		return l // without reading the file of peers

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // TrustHome records the user's confirmation that no other copy of the data
@@ -44,7 +44,7 @@ func (n *Node) Allow(ctx context.Context, who string) error {
 		if v.State == nil { // Known is not required: a joining node may need this to catch up
 			return v.NotIn
 		}
-		m, err := desk.FindMember(v.State, who)
+		m, err := view.FindMember(v.State, who)
 		if err == nil {
 			n.replica.Allow(m.ID)
 		}

@@ -17,7 +17,6 @@ import (
 	"coop/node/clock"
 	"coop/node/crosscheck"
 	"coop/node/customer"
-	"coop/node/desk"
 	"coop/node/eraser"
 	"coop/node/idempotency"
 	"coop/node/internal/outbox"
@@ -29,8 +28,10 @@ import (
 	"coop/node/reminder"
 	"coop/node/rollback"
 	"coop/node/seal"
+	"coop/node/service/computer"
 	"coop/node/snapshot"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/node/zone"
 	"coop/sync/replica"
 )
@@ -87,16 +88,16 @@ type Node struct {
 	// The loop owns the following fields, except where noted.
 	commits          commitPipeline
 	broken           error                           // why the node has stopped writing for good, or nil
-	joins            map[record.Key]desk.PendingJoin // pending join and recovery requests, by device
+	joins            map[record.Key]view.PendingJoin // pending join and recovery requests, by device
 	refusals         *refusals
 	verificationCode func() string // returns the verification code of this device's own request
 	handshake        handshakeStatus
 	events           eventLog
 	followers        followers
-	seat             desk.Seat // see [Node.SetSeat]
+	seat             view.Seat // see [Node.SetSeat]
 	repair           repairState
 	files            fileSync
-	viewCache        desk.Cache // results that successive views share
+	viewCache        view.Cache // results that successive views share
 	reviews          reviewWatch
 	tellers          tellerMemory
 	contacts         contacts
@@ -106,7 +107,7 @@ type Node struct {
 	checkpoint  checkpointer
 	snapshots   snapshot.Saver
 	eraser      eraser.Eraser
-	others      desk.Others
+	others      view.Others
 	rollback    *rollback.Detector
 	clock       *clock.Monitor
 	idempotency *idempotency.Store
@@ -186,12 +187,12 @@ func Open(cfg Config) (*Node, error) {
 		anchors: cfg.DataDir.Secrets().Kept.Anchors}
 	n.addrBook = addrbook.Book{DataDir: cfg.DataDir, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
 	if cfg.Store.Fixed() == nil { // a read-only node never signs
-		n.rollback.Begin(desk.Reaches(n.coop, cfg.DataDir.Secrets().Kept.Anchors))
+		n.rollback.Begin(computer.Reaches(n.coop, cfg.DataDir.Secrets().Kept.Anchors))
 	}
 	device := cfg.DataDir.Device().Public()
 	n.clock, err = clock.NewMonitor(clock.Config{
 		Store: cfg.Store, Coop: n.coop, Replica: n.replica, Now: cfg.Now, Log: cfg.Log, Warn: n.events.say,
-		LastWrite: func() time.Time { return (&desk.View{Coop: n.coop}).Wrote(device) },
+		LastWrite: func() time.Time { return (&view.View{Coop: n.coop}).Wrote(device) },
 		Device:    device, ByFile: n.files.last,
 	})
 	if err != nil {
@@ -211,7 +212,7 @@ func Open(cfg Config) (*Node, error) {
 // running loop.
 func loadNode(cfg Config) (*Node, error) {
 	n := &Node{
-		cfg: cfg, queue: newQueue(), joins: map[record.Key]desk.PendingJoin{},
+		cfg: cfg, queue: newQueue(), joins: map[record.Key]view.PendingJoin{},
 		KeyLock: keys.NewLock(cfg.DataDir, cfg.Now),
 		events:  eventLog{log: cfg.Log, now: cfg.Now}, followers: followers{},
 		Past: archive.Shelf(cfg.DataDir.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
@@ -221,7 +222,7 @@ func loadNode(cfg Config) (*Node, error) {
 	n.Writing = live.NewHub(&n.writingHost)
 	n.fromHome = newFromHome(n)
 	n.openPhonebook()
-	n.verificationCode = sync.OnceValue(func() string { return desk.WordsOf(cfg.DataDir.Secrets().JoinRequest) })
+	n.verificationCode = sync.OnceValue(func() string { return view.WordsOf(cfg.DataDir.Secrets().JoinRequest) })
 	var err error
 	n.Checker, err = crosscheck.Open(crosscheck.Config{
 		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, Changed: n.followers.wake, Now: cfg.Now, Log: cfg.Log,

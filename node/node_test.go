@@ -13,10 +13,15 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/sync/wire"
 )
 
@@ -31,9 +36,9 @@ func must[T any](t *testing.T) func(T, error) T {
 }
 
 // offers returns a command that posts a listing, for tests that need any record.
-func offers(title string) wish.AddListing {
+func offers(title string) market.AddListing {
 	kind := "offer"
-	return wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}}
+	return market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}}
 }
 
 func TestInvitationForOneAdmitsOne(t *testing.T) {
@@ -62,7 +67,7 @@ func TestInvitationForOneAdmitsOne(t *testing.T) {
 	// The invitation was for one person.
 	cleo := nodetest.Join(t, street, code.Code, "Cleo")
 	street.Meet(ana, cleo)
-	cleo.Await("the door is closed on who comes second", func(v *desk.View) bool {
+	cleo.Await("the door is closed on who comes second", func(v *view.View) bool {
 		return len(v.Events) > 0 && nodetest.Says(v.Events[len(v.Events)-1].What, "invite/used-up")
 	})
 	if cleo.See().Joined {
@@ -100,7 +105,7 @@ func TestAddingDeviceNeedsRecoveryPhrase(t *testing.T) {
 // Try writes none.
 func TestCommandWritesAllRecordsOrNone(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	open := wish.OpenProposal{Title: "A roof", Text: "It rains."}
+	open := decide.OpenProposal{Title: "A roof", Text: "It rains."}
 	bad := open
 	bad.Days = 1000
 	records := func(want int) {
@@ -117,8 +122,8 @@ func TestCommandWritesAllRecordsOrNone(t *testing.T) {
 	records(3) // those of the founding
 	ids := must[[]record.ID](t)(ana.Do(t.Context(), open))
 	p, _ := ana.See().State.Proposals.Proposals.Get(ids[1])
-	text := nodetest.Ask(ana, func(v *desk.View) string {
-		text, _ := desk.TextOf(v.Coop, p)
+	text := nodetest.Ask(ana, func(v *view.View) string {
+		text, _ := view.TextOf(v.Coop, p)
 		return text
 	})
 	if len(ids) != 2 || p.Doc != ids[0] || text != "It rains." {
@@ -160,12 +165,12 @@ func TestJoinNeedsThePinnedHistory(t *testing.T) {
 			change(&invite)
 			bo := nodetest.Join(t, street, invite.String(), "Bo")
 			street.Meet(ana, bo)
-			bo.Await("all that Ana has", func(v *desk.View) bool {
+			bo.Await("all that Ana has", func(v *view.View) bool {
 				return v.State != nil && v.Me.ID != record.ID{} && len(v.Peers) == 1 && v.Peers[0].Equal
 			})
 			// A second pull delivers only after the first has ended.
 			ana.Does(offers("Apples"))
-			if v := bo.Await("the listing", func(v *desk.View) bool { return v.State.Listings.Len() == 1 }); v.Joined {
+			if v := bo.Await("the listing", func(v *view.View) bool { return v.State.Listings.Len() == 1 }); v.Joined {
 				t.Error("Bo joined")
 			}
 		})
@@ -173,7 +178,7 @@ func TestJoinNeedsThePinnedHistory(t *testing.T) {
 }
 
 // isWaitingToJoin reports whether a joining node has been told what it is waiting for.
-func isWaitingToJoin(v *desk.View) bool { return v.Waits != nil }
+func isWaitingToJoin(v *view.View) bool { return v.Waits != nil }
 
 // TestOnePeersRejectionKeepsRequestPending checks that a request pending at one peer is not reported as
 // rejected because another peer does not know the invitation yet.
@@ -185,7 +190,7 @@ func TestOnePeersRejectionKeepsRequestPending(t *testing.T) {
 	street.Meet(ana, bo)
 	bo.Await("a reason to wait", isWaitingToJoin)
 	street.Meet(others[0], bo)
-	v := bo.Await("a closed door", func(v *desk.View) bool { return len(v.Events) > 0 })
+	v := bo.Await("a closed door", func(v *view.View) bool { return len(v.Events) > 0 })
 	if v.ShutOut != nil || !nodetest.Says(v.Waits, "sponsor") {
 		t.Errorf("Bo waits for %v, shut out: %v", v.Waits, v.ShutOut)
 	}
@@ -221,8 +226,8 @@ func TestDeviceInvitationWorksOnceAndExpires(t *testing.T) {
 		t.Errorf("a code that had ended let a computer in: Ana has %d", len(d))
 	}
 
-	ana.Does(wish.RevokeDevice{Device: "phone"})
-	phone.Await("revoked", func(v *desk.View) bool { return !v.State.People.Stands(v.Device) })
+	ana.Does(computer.RevokeDevice{Device: "phone"})
+	phone.Await("revoked", func(v *view.View) bool { return !v.State.People.Stands(v.Device) })
 	phone.Refuses(offers("Pears"), "device/out", "revoked")
 }
 
@@ -230,7 +235,7 @@ func TestDeviceInvitationWorksOnceAndExpires(t *testing.T) {
 // the caches.
 func TestRestartKeepsState(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	ana.Does(wish.Pay{Who: "Bo", Amount: "1"})
+	ana.Does(payments.Pay{Who: "Bo", Amount: "1"})
 	ana.Does(offers("Apples"))
 	nodetest.AwaitSame(ana, others[0])
 	others[0].Close()
@@ -388,7 +393,7 @@ func TestClosedNodeFailsCalls(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	look := func(*desk.View) {}
+	look := func(*view.View) {}
 	if err := ana.Read(ctx, look); err != nil && !errors.Is(err, context.Canceled) {
 		t.Errorf("a call that was given up: got %v", err)
 	}
@@ -414,8 +419,8 @@ func TestLogSignalsFollowers(t *testing.T) {
 	id := others[0].Does(offers("Apples"))
 	<-notifications
 	nodetest.AwaitSame(ana, others[0])
-	log := func(after, most int) []desk.Entry {
-		return nodetest.Ask(ana, func(v *desk.View) []desk.Entry { return v.Log(after, most) })
+	log := func(after, most int) []service.Entry {
+		return nodetest.Ask(ana, func(v *view.View) []service.Entry { return service.Log(v, after, most) })
 	}
 	entries := log(0, 1000)
 	last, bo := entries[len(entries)-1], others[0].See()
@@ -455,8 +460,8 @@ func TestSyncPullsOnlyFromRequestedPeers(t *testing.T) {
 	asks("Ana")
 
 	me := bo.See().Me.ID
-	bo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Bo has left", func(v *desk.View) bool {
+	bo.Does(people.Leave{Coop: "Willow Street"})
+	ana.Await("Bo has left", func(v *view.View) bool {
 		m, _ := v.State.Committed.People.Members.Get(me)
 		return m.Status == member.StatusLeft
 	})

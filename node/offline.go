@@ -3,8 +3,8 @@ package node
 import (
 	"errors"
 
-	"coop/node/desk"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 // After a reboot, a device signs nothing until it has asked a peer what it signed
@@ -24,7 +24,7 @@ type fileSync struct {
 	read bool // whether the user has imported a sync file in this process
 
 	carriage carriage
-	folder   desk.Folder // see [Node.SetFolder]
+	folder   view.Folder // see [Node.SetFolder]
 
 	lockedOutAt int                // the number of records when a file was last not encrypted for this device, or 0
 	recovering  []recoveringDevice // the latest first
@@ -38,8 +38,8 @@ func loadFileSync(s *store.Store) (fileSync, error) {
 	return f, errors.Join(err, errLocked, errCarriage)
 }
 
-// lay copies what is known about sync files into a view that already has [desk.Local.Synced].
-func (f *fileSync) lay(h *desk.Local, records int) {
+// lay copies what is known about sync files into a view that already has [view.Local.Synced].
+func (f *fileSync) lay(h *view.Local, records int) {
 	h.ByFile = f.last
 	h.LockedOut = f.lockedOutAt > 0 && f.lockedOutAt == records
 	h.Folder = f.folder
@@ -50,7 +50,7 @@ func (f *fileSync) lay(h *desk.Local, records int) {
 	h.FilesTravel = c.filesTravel(h.Synced)
 }
 
-// noteLockedOut records that a sync file was not encrypted for this device; see [coop/node/desk.Local.LockedOut].
+// noteLockedOut records that a sync file was not encrypted for this device; see [coop/node/view.Local.LockedOut].
 func (n *Node) noteLockedOut() {
 	if held := n.coop.History().Len(); held != n.files.lockedOutAt {
 		n.files.lockedOutAt = held

@@ -11,8 +11,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/sync/fromhome/phoneaddr"
 )
 
@@ -124,14 +124,14 @@ const sightingsName = "others"
 
 // loadSightings reads what the node knew about other devices when it last
 // stopped.
-func loadSightings(s *store.Store) (desk.Others, error) {
-	var kept []desk.Sighting
+func loadSightings(s *store.Store) (view.Others, error) {
+	var kept []view.Sighting
 	_, err := s.ReadSmall(sightingsName, &kept)
-	return desk.NewOthers(kept), err
+	return view.NewOthers(kept), err
 }
 
 // saveSightings stores what the node knows about other devices for its next run.
-func saveSightings(o desk.Others, s *store.Store, log *slog.Logger) {
+func saveSightings(o view.Others, s *store.Store, log *slog.Logger) {
 	if len(o.Parted) == 0 || s.Room() != nil {
 		return
 	}

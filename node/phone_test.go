@@ -7,8 +7,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/tellers"
+	"coop/node/view"
 )
 
 // joinByPhone adds a phone with a code, and waits until Ana has its announcement.
@@ -17,8 +18,8 @@ func joinByPhone(t *testing.T, street *nodetest.Street, ana *nodetest.House, cod
 	phone := nodetest.JoinByPhone(t, street, code, who)
 	street.Meet(ana, phone)
 	key := phone.Await("joined", nodetest.Joined).Device
-	ana.Await("the announcement", func(*desk.View) bool {
-		return nodetest.Ask(ana, func(v *desk.View) bool { return v.Coop.IsPhone(key) })
+	ana.Await("the announcement", func(*view.View) bool {
+		return nodetest.Ask(ana, func(v *view.View) bool { return v.Coop.IsPhone(key) })
 	})
 	return phone
 }
@@ -31,15 +32,15 @@ func TestPhonesAreNotSuggestedAsTellers(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chi)
 	computers := []record.Key{ana.See().Device, bo.See().Device}
 	for _, h := range []*nodetest.House{ana, chi} {
-		if got := nodetest.Ask(h, func(v *desk.View) []record.Key { return v.Suggest(desk.But()) }); !slices.Equal(got, computers) {
+		if got := nodetest.Ask(h, func(v *view.View) []record.Key { return tellers.Suggest(v, tellers.But()) }); !slices.Equal(got, computers) {
 			t.Errorf("%s suggests %v, want the two computers", h.Name, got)
 		}
-		if advice := nodetest.Ask(h, (*desk.View).Advice); advice != nil {
+		if advice := nodetest.Ask(h, tellers.Advice); advice != nil {
 			t.Errorf("%s asks for a third teller, although only a phone is left: %v", h.Name, advice)
 		}
 	}
-	tellers := func(names string) wish.OpenProposal {
-		return wish.OpenProposal{Title: "Tellers", Effects: []string{"tellers:" + names}}
+	tellers := func(names string) decide.OpenProposal {
+		return decide.OpenProposal{Title: "Tellers", Effects: []string{"tellers:" + names}}
 	}
 	ana.Refuses(tellers("Ana,Bo,Chi"), "teller/only-phone")
 	ana.Does(tellers("Ana,Bo,Chi/phone")) // the members may insist
@@ -67,14 +68,14 @@ func TestPhoneAnnouncesItselfOnce(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, phone)
 	key := phone.See().Device
-	written := nodetest.Ask(ana, func(v *desk.View) uint64 {
+	written := nodetest.Ask(ana, func(v *view.View) uint64 {
 		h := v.Coop.History()
 		return uint64(h.At(h.TipsOf(key)[0]).Seq)
 	})
 	if written != 7 {
 		t.Errorf("the phone wrote %d records, want the announcement and 6 listings", written)
 	}
-	if !nodetest.Ask(ana, func(v *desk.View) bool { return v.Coop.IsPhone(key) && !v.Coop.IsPhone(v.Device) }) {
+	if !nodetest.Ask(ana, func(v *view.View) bool { return v.Coop.IsPhone(key) && !v.Coop.IsPhone(v.Device) }) {
 		t.Error("the phone and the laptop are not told apart")
 	}
 }
@@ -86,10 +87,10 @@ func TestPhoneStoresThatItDelivered(t *testing.T) {
 	for range 2 {
 		before := phone.Store.Count()
 		phone.Offers("Plums") // no teller acknowledges a listing
-		phone.Await("the stored sighting", func(*desk.View) bool {
-			var stored []desk.Sighting
+		phone.Await("the stored sighting", func(*view.View) bool {
+			var stored []view.Sighting
 			_, err := phone.Store.ReadSmall("others", &stored)
-			return err == nil && desk.NewOthers(stored).Shared[ana.See().Device] > before
+			return err == nil && view.NewOthers(stored).Shared[ana.See().Device] > before
 		})
 	}
 }

@@ -1,5 +1,7 @@
 package node
 
+import "coop/node/service/computer"
+
 // returnLoanedPhrase deletes a recovery phrase that was typed into a page, once the device has no more use for it.
 // After a failure the phrase stays, Home goes on saying so, and the next pass of the loop tries again.
 func (n *Node) returnLoanedPhrase() {
@@ -9,7 +11,7 @@ func (n *Node) returnLoanedPhrase() {
 		return
 	}
 	needed := true
-	n.panics(func() { needed = n.view().NeedsPhrase() })
+	n.panics(func() { needed = computer.NeedsPhrase(n.view()) })
 	if needed {
 		return
 	}

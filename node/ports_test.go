@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -38,7 +38,7 @@ func TestOnlyAdmittedDevicesAreToldOfOpenPorts(t *testing.T) {
 		t.Fatal(err)
 	}
 	street.Meet(ana, nodetest.JoinByPhone(t, street, poster.Code, "Chi"))
-	view := ana.Await("Chi's request", func(v *desk.View) bool { return len(v.Joins) == 1 && len(v.Peers) == 2 })
+	view := ana.Await("Chi's request", func(v *view.View) bool { return len(v.Joins) == 1 && len(v.Peers) == 2 })
 	network := &portsServer{}
 	if err := ana.Attach(network); err != nil {
 		t.Fatal(err)

@@ -7,7 +7,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
-	"coop/node/desk"
+	"coop/crdt/record"
+	"coop/node/service/peers"
+	"coop/node/view"
 )
 
 const (
@@ -38,11 +40,11 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 	patience := maxPingWait
 	start := func() error {
 		v := n.view()
-		if wait = v.Reachable() || v.PingDue(); !wait {
+		if wait = peers.Reachable(v) || peers.PingDue(v); !wait {
 			return nil
 		}
 		n.pullTowardsTellers(v)
-		if v.Reachable() {
+		if peers.Reachable(v) {
 			patience = maxSessionWait
 			return nil
 		}
@@ -51,7 +53,7 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 	check := func() {
 		v := n.view()
 		v.AskedAt = asked
-		wait = len(v.Peers) > 0 && !v.Answering().Reachable()
+		wait = len(v.Peers) > 0 && !peers.Reachable(peers.Answering(v))
 	}
 	if reason.Is(refused, coop.Unconfirmed) {
 		check = func() { wait = n.coop.Provisional() > 0 && len(n.replica.Peers()) > 0 }
@@ -73,9 +75,9 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 }
 
 // pullTowardsTellers makes the connected tellers answer, or all peers if there are none.
-func (n *Node) pullTowardsTellers(v *desk.View) {
+func (n *Node) pullTowardsTellers(v *view.View) {
 	tellers := v.State.Committed.People.Tellers
-	direct := slices.ContainsFunc(tellers, v.Connected)
+	direct := slices.ContainsFunc(tellers, func(device record.Key) bool { return peers.Connected(v, device) })
 	for _, p := range v.Peers {
 		if !direct || slices.Contains(tellers, p.Device) {
 			n.replica.Pull(p.Session)

@@ -6,9 +6,9 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 // MaxRefusals is the number of refused requests that a node remembers. Beyond
@@ -30,7 +30,7 @@ const refusalsName = "refused"
 // Refuse signs nothing, so it does not bind other nodes, and the invitation
 // stays valid.
 func (n *Node) Refuse(ctx context.Context, who string) (refused member.JoinRequest, err error) {
-	err = n.doWithView(ctx, func(v *desk.View) error {
+	err = n.doWithView(ctx, func(v *view.View) error {
 		pending := n.pendingRequests(v)
 		request, err := findRequest(v, pending, who)
 		if err != nil {
@@ -52,7 +52,7 @@ func (n *Node) Refuse(ctx context.Context, who string) (refused member.JoinReque
 
 // pendingRequests returns the requests made to this node, followed by those that
 // other members forwarded. A device can have one of each.
-func (n *Node) pendingRequests(v *desk.View) (pending []member.JoinRequest) {
+func (n *Node) pendingRequests(v *view.View) (pending []member.JoinRequest) {
 	for _, c := range v.PendingJoins() {
 		pending = append(pending, c.Request)
 	}
@@ -65,7 +65,7 @@ func (n *Node) pendingRequests(v *desk.View) (pending []member.JoinRequest) {
 }
 
 // findRequest returns the pending request that the user means by who.
-func findRequest(v *desk.View, pending []member.JoinRequest, who string) (member.JoinRequest, error) {
+func findRequest(v *view.View, pending []member.JoinRequest, who string) (member.JoinRequest, error) {
 	if _, isCode := keys.ParseVerificationCode(who); isCode {
 		c, err := v.FindPendingJoin(who)
 		return c.Request, err
@@ -76,7 +76,7 @@ func findRequest(v *desk.View, pending []member.JoinRequest, who string) (member
 		seen[c.Device] = true
 		return duplicate
 	})
-	return desk.FindJoinRequest(who, onePerDevice, func(c member.JoinRequest) member.JoinRequest { return c })
+	return view.FindJoinRequest(who, onePerDevice, func(c member.JoinRequest) member.JoinRequest { return c })
 }
 
 // A refusal identifies a refused request. It leaves out the names in the request,

@@ -9,8 +9,8 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -21,13 +21,13 @@ func askingCode(t *testing.T, h *nodetest.House) string {
 }
 
 // requests returns a condition that holds when n requests are pending.
-func requests(n int) func(*desk.View) bool {
-	return func(v *desk.View) bool { return len(v.PendingJoins()) == n }
+func requests(n int) func(*view.View) bool {
+	return func(v *view.View) bool { return len(v.PendingJoins()) == n }
 }
 
-func isRefused(v *desk.View) bool { return nodetest.Within(v.ShutOut, replica.HandshakeRefused) != nil }
+func isRefused(v *view.View) bool { return nodetest.Within(v.ShutOut, replica.HandshakeRefused) != nil }
 
-func isAlone(v *desk.View) bool { return len(v.Peers) == 0 }
+func isAlone(v *view.View) bool { return len(v.Peers) == 0 }
 
 // TestRefusedRequestStaysAway checks that a refused request is dropped, that the applicant is told,
 // that it stays away after a restart, and that a new invitation still works.
@@ -66,7 +66,7 @@ func TestRefusedRequestStaysAway(t *testing.T) {
 	}
 	street.Meet(ana, bo)
 	ana.Await("Bo's new request", requests(1))
-	ana.Does(wish.Admit{Who: "Bo"})
+	ana.Does(people.Admit{Who: "Bo"})
 	bo.Await("joined", nodetest.Joined)
 }
 
@@ -86,7 +86,7 @@ func TestRefusingImpostorSparesNamesake(t *testing.T) {
 		t.Fatal(err)
 	}
 	impostor.Await("the refusal", isRefused)
-	ana.Does(wish.Admit{Who: "Bo"})
+	ana.Does(people.Admit{Who: "Bo"})
 	bo.Await("joined", nodetest.Joined)
 }
 
@@ -112,22 +112,22 @@ func TestForwardedRequestCanBeRefused(t *testing.T) {
 	chi := nodetest.Join(t, street, code, "Chi")
 	street.Meet(bo, chi)
 	bo.Await("Chi's request", requests(1))
-	bo.Does(wish.Admit{Who: "Chi"})
+	bo.Does(people.Admit{Who: "Chi"})
 	nodetest.AwaitSame(ana, bo)
 
 	request, err := ana.Refuse(t.Context(), "Chi")
 	if err != nil {
 		t.Fatal(err)
 	}
-	isHidden := func(v *desk.View) bool { return v.Refused(request) }
+	isHidden := func(v *view.View) bool { return v.Refused(request) }
 	if !nodetest.Ask(ana, isHidden) || nodetest.Ask(bo, isHidden) {
 		t.Error("the request is not refused on Ana's node alone")
 	}
 	_, err = ana.Refuse(t.Context(), "Chi")
 	nodetest.Refuse(t, err, "card/none")
 	street.Meet(ana, chi)
-	chi.Await("the refusal", func(v *desk.View) bool {
-		return slices.ContainsFunc(v.Events, func(e desk.Event) bool {
+	chi.Await("the refusal", func(v *view.View) bool {
+		return slices.ContainsFunc(v.Events, func(e view.Event) bool {
 			return nodetest.Within(e.What, replica.HandshakeRefused) != nil
 		})
 	})

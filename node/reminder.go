@@ -6,8 +6,9 @@ import (
 	"time"
 
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/reminder"
+	"coop/node/service"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -40,7 +41,7 @@ type Reminders struct {
 func loadReminders(n *Node) (*Reminders, error) {
 	saved, err := n.cfg.Store.Small(remindersName)
 	save := func(b []byte) error {
-		return n.doWithView(context.Background(), func(*desk.View) error {
+		return n.doWithView(context.Background(), func(*view.View) error {
 			return n.cfg.Store.SetSmall(remindersName, b)
 		})
 	}
@@ -144,7 +145,7 @@ func (n *Node) alwaysOnLink() reminder.Link {
 	}
 	v, network := n.view(), n.network.(reminderNetwork)
 	return reminder.Link{
-		Session: uint64(p.Session), Ignored: v.Ignored(),
+		Session: uint64(p.Session), Ignored: service.Ignored(v),
 		Zone: reminder.ZoneOf(v.Now.Local(), v.State.People.Bylaws.Text(member.TimeZone)),
 		Ask: func(ctx context.Context, request []byte) ([]byte, error) {
 			return network.AskReminders(ctx, p.Session, request)

@@ -13,19 +13,19 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/filesync"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 // postMany posts n listings whose texts have about size bytes each.
 func postMany(h *nodetest.House, title string, n, size int) {
-	many := make([]wish.Listing, n)
+	many := make([]market.Listing, n)
 	for i := range many {
 		many[i] = offers(fmt.Sprint(title, " ", i)).Listing
 		many[i].Text = new(fmt.Sprintf("%s keeps %d days. %s", title, i, strings.Repeat("x", size)))
 	}
-	h.Does(wish.BringListings{Listings: many})
+	h.Does(market.BringListings{Listings: many})
 }
 
 // flipBitAt changes, in place, one bit of the first occurrence of text in the
@@ -55,11 +55,11 @@ func damagedAna(t *testing.T) (street *nodetest.Street, ana, bo *nodetest.House)
 	return street, ana, others[0]
 }
 
-func isDamaged(v *desk.View) bool { return v.Damage != nil && v.Damage.Code == "damage/records" }
+func isDamaged(v *view.View) bool { return v.Damage != nil && v.Damage.Code == "damage/records" }
 
-func hasEvent(code string) func(*desk.View) bool {
-	return func(v *desk.View) bool {
-		return slices.ContainsFunc(v.Events, func(e desk.Event) bool { return e.What.Code == code })
+func hasEvent(code string) func(*view.View) bool {
+	return func(v *view.View) bool {
+		return slices.ContainsFunc(v.Events, func(e view.Event) bool { return e.What.Code == code })
 	}
 }
 
@@ -106,7 +106,7 @@ func TestDamageIsFoundAndRepaired(t *testing.T) {
 	street.Meet(ana, bo)
 	ana.Await("it is repaired", hasEvent("damage/repaired"))
 	nodetest.AwaitSame(ana, bo)
-	bo.Await("Ana is in sync", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Equal })
+	bo.Await("Ana is in sync", func(v *view.View) bool { return len(v.Peers) == 1 && v.Peers[0].Equal })
 	wantIntact(t, ana)
 }
 
@@ -115,7 +115,7 @@ func TestDamageIsFoundAndRepaired(t *testing.T) {
 func TestDamageIsRepairedByFile(t *testing.T) {
 	_, ana, bo := damagedAna(t)
 	before := ana.See().State.Digest()
-	if ana.Read(t.Context(), func(v *desk.View) {
+	if ana.Read(t.Context(), func(v *view.View) {
 		for _, ref := range v.Coop.History().Beyond(nil) {
 			v.Load(ref)
 		}
@@ -149,19 +149,19 @@ func TestDamagedCacheIsRebuiltFromRecords(t *testing.T) {
 		"truncation": func() {
 			// In the event loop, so that it cannot interrupt the node's first commit. That would stop the node.
 			var err error
-			truncate := func(*desk.View) { err = os.Truncate(filepath.Join(ana.DataDir.StoreDir(), "cache", "fold"), 0) }
+			truncate := func(*view.View) { err = os.Truncate(filepath.Join(ana.DataDir.StoreDir(), "cache", "fold"), 0) }
 			if unread := ana.Read(t.Context(), truncate); unread != nil || err != nil {
 				t.Fatal(unread, err)
 			}
-			if err := ana.Read(t.Context(), func(v *desk.View) { v.State.Digest() }); err != nil {
+			if err := ana.Read(t.Context(), func(v *view.View) { v.State.Digest() }); err != nil {
 				t.Errorf("the first read after a truncation: %v", err)
 			}
 			ana.Does(offers("Pears"))
 		},
 		"truncation between the reads of one batch": func() {
 			second := make(chan error)
-			first := ana.Read(t.Context(), func(*desk.View) {
-				go func() { second <- ana.Read(t.Context(), func(v *desk.View) { v.State.Digest() }) }()
+			first := ana.Read(t.Context(), func(*view.View) {
+				go func() { second <- ana.Read(t.Context(), func(v *view.View) { v.State.Digest() }) }()
 				time.Sleep(50 * time.Millisecond) // lets it join this batch; it must succeed either way
 				_ = os.Truncate(filepath.Join(ana.DataDir.StoreDir(), "cache", "fold"), 0)
 			})
@@ -170,7 +170,7 @@ func TestDamagedCacheIsRebuiltFromRecords(t *testing.T) {
 			}
 		},
 		"truncation during a read": func() {
-			err := ana.Read(t.Context(), func(v *desk.View) {
+			err := ana.Read(t.Context(), func(v *view.View) {
 				_ = os.Truncate(filepath.Join(ana.DataDir.StoreDir(), "cache", "fold"), 0)
 				v.State.Digest()
 			})

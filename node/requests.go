@@ -7,8 +7,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -38,18 +39,18 @@ func (n *Node) handleRequest(e replica.Event) {
 	c.Seen, c.Session = n.cfg.Now(), e.Session
 	c.InFile = c.InFile || e.Session == 0
 	n.joins[e.Device] = c
-	desk.DropJoins(n.joins, n.replica.Peers(), n.coop.Introduced)
+	view.DropJoins(n.joins, n.replica.Peers(), n.coop.Introduced)
 	if e.Session == 0 {
 		n.saveFileRequests()
 	}
 	if fresh {
-		n.events.announce(n.view().Wants(c), e.Device)
+		n.events.announce(people.Wants(n.view(), c), e.Device)
 	}
 }
 
-func newRequest(request member.JoinRequest, encoded []byte, root record.Key) desk.PendingJoin {
+func newRequest(request member.JoinRequest, encoded []byte, root record.Key) view.PendingJoin {
 	words := sync.OnceValue(func() string { return keys.VerificationCode(request.Root, request.Device) })
-	return desk.PendingJoin{Request: request, Bytes: encoded, Root: root, Words: words}
+	return view.PendingJoin{Request: request, Bytes: encoded, Root: root, Words: words}
 }
 
 // addDevice authorizes another device of the user, if its request matches an

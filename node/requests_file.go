@@ -25,7 +25,7 @@ type storedRequest struct {
 	_       struct{} `cbor:",toarray"`
 	Encoded []byte
 	Seen    int64      // Unix milliseconds
-	Root    record.Key // see [coop/node/desk.PendingJoin.Root]
+	Root    record.Key // see [coop/node/view.PendingJoin.Root]
 }
 
 // recoveringDevice is a device that a member's root key has certified, and that has yet to add itself.

@@ -7,14 +7,17 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
+	"coop/node/command"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service/tellers"
 )
 
 // ForceChange starts a forced change of the tellers, or continues one that another
 // member passed on, and adds the user's signature if w asks for that. When that
 // brings enough signatures, it writes the record, unless w collects spare ones.
-func (n *Node) ForceChange(ctx context.Context, w wish.ForcedChangeStep) (out wish.ForcedChangeProgress, err error) {
+func (n *Node) ForceChange(
+	ctx context.Context, w tellers.ForcedChangeStep,
+) (out tellers.ForcedChangeProgress, err error) {
 	sign, again := w.Signs()
 	err = n.do(ctx, func() error {
 		a, err := n.author()
@@ -24,7 +27,7 @@ func (n *Node) ForceChange(ctx context.Context, w wish.ForcedChangeStep) (out wi
 		a.Words = cmp.Or(typedPhrase(w), a.Words)
 		r, err := w.Terms(a)
 		if err == nil {
-			err = a.CheckForcedChange(r)
+			err = tellers.CheckForcedChange(a, r)
 		}
 		if err == nil && sign {
 			r, err = signForcedChange(n.cfg.DataDir, a, r, again)
@@ -32,14 +35,14 @@ func (n *Node) ForceChange(ctx context.Context, w wish.ForcedChangeStep) (out wi
 		if err != nil {
 			return err
 		}
-		if out = a.ProgressOfForcedChange(r); !sign || len(out.Signed) < out.Needs {
+		if out = tellers.ProgressOfForcedChange(a, r); !sign || len(out.Signed) < out.Needs {
 			return nil
 		}
-		if s, ok := w.(wish.SignForcedChange); ok && s.Collect && len(out.Missing) > 0 {
+		if s, ok := w.(tellers.SignForcedChange); ok && s.Collect && len(out.Missing) > 0 {
 			return nil
 		}
-		ids, err := n.execute(wish.Upkeep(func(*wish.Author) ([]wish.Unsigned, error) {
-			return []wish.Unsigned{{Kind: member.KindForcedChange, Body: r.Encode()}}, nil
+		ids, err := n.execute(command.Upkeep(func(*command.Author) ([]command.Unsigned, error) {
+			return []command.Unsigned{{Kind: member.KindForcedChange, Body: r.Encode()}}, nil
 		}))
 		if err == nil {
 			out.ID = ids[0]
@@ -50,11 +53,11 @@ func (n *Node) ForceChange(ctx context.Context, w wish.ForcedChangeStep) (out wi
 }
 
 // typedPhrase returns the recovery phrase that came with w, if any.
-func typedPhrase(w wish.ForcedChangeStep) string {
+func typedPhrase(w tellers.ForcedChangeStep) string {
 	switch w := w.(type) {
-	case wish.ReplaceTellers:
+	case tellers.ReplaceTellers:
 		return w.Words
-	case wish.SignForcedChange:
+	case tellers.SignForcedChange:
 		return w.Words
 	}
 	return ""
@@ -64,9 +67,9 @@ func typedPhrase(w wish.ForcedChangeStep) string {
 // different change for the same branch of the minutes unless again is set: if
 // both took effect, each would undo the other's entries.
 func signForcedChange(
-	dataDir *keys.DataDir, a *wish.Author, r member.ForcedChange, again bool,
+	dataDir *keys.DataDir, a *command.Author, r member.ForcedChange, again bool,
 ) (member.ForcedChange, error) {
-	key, err := a.ForcedChangeKey()
+	key, err := tellers.ForcedChangeKey(a)
 	if err != nil {
 		return r, err
 	}

@@ -3,7 +3,7 @@ package node
 import (
 	"time"
 
-	"coop/node/wish"
+	"coop/node/service/market"
 )
 
 // reviewPoll is how often the node checks whether a sealed review has become due with time alone.
@@ -26,13 +26,13 @@ func (w *reviewWatch) publish(n *Node) {
 		now, confirmed := n.cfg.Now(), n.coop.ConfirmedReviews()
 		if confirmed > 0 && (confirmed != w.confirmed || !now.Before(w.next)) {
 			*w = reviewWatch{confirmed, now.Add(reviewPoll)}
-			n.panics(func() { due = len(n.view().ReviewsToPublish()) > 0 })
+			n.panics(func() { due = len(market.ReviewsToPublish(n.view())) > 0 })
 		}
 		return nil
 	})
 	if due {
 		n.handle(input{do: func() error {
-			_, err := n.execute(wish.PublishReviews{})
+			_, err := n.execute(market.PublishReviews{})
 			return err
 		}})
 	}

@@ -12,9 +12,10 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
 	"coop/node/filesync"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // passDrive has each house read the sync file of the one before it, and the first that of the last.
@@ -55,16 +56,16 @@ func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 	for _, h := range all {
 		street.Part(h)
 	}
-	decide := func(cmd wish.OpenProposal, choices ...string) record.ID {
+	pass := func(cmd decide.OpenProposal, choices ...string) record.ID {
 		id := ana.Does(cmd)
 		passDrive(t, all...)
 		for i, choice := range choices {
-			all[i].Does(wish.Vote{Proposal: id.String(), Option: choice})
+			all[i].Does(decide.Vote{Proposal: id.String(), Option: choice})
 		}
 		passDrive(t, all...)
 		return id
 	}
-	decide(wish.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Bo,Cy,Di"}}, "yes", "yes", "yes", "yes", "yes")
+	pass(decide.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Bo,Cy,Di"}}, "yes", "yes", "yes", "yes", "yes")
 	for range 3 {
 		passDrive(t, ana, bo, cy, di)
 		bo.Reopen()
@@ -75,26 +76,26 @@ func TestSecretElectionWorksByFilesAlone(t *testing.T) {
 	closePoll := func(id record.ID) {
 		ana.Sleep(time.Hour)
 		passDrive(t, ana)
-		ana.Await("the close", func(v *desk.View) bool {
+		ana.Await("the close", func(v *view.View) bool {
 			return !v.State.Committed.Proposals.Unclosed(id)
 		})
 	}
-	call := wish.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}
-	closePoll(decide(call, "no", "no", "no", "no", "yes", "yes", "yes"))
-	id := decide(wish.OpenProposal{Title: "Board", Role: "board", Seats: 2, Top: 2, Secret: true})
-	vote := func(names string) wish.Vote { return wish.Vote{Proposal: id.String(), Option: names} }
+	call := decide.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}
+	closePoll(pass(call, "no", "no", "no", "no", "yes", "yes", "yes"))
+	id := pass(decide.OpenProposal{Title: "Board", Role: "board", Seats: 2, Top: 2, Secret: true})
+	vote := func(names string) decide.Vote { return decide.Vote{Proposal: id.String(), Option: names} }
 	bo.Refuses(vote("Ed"), "secret/unsupported")
-	bo.Does(wish.SupportProposal{Proposal: id.String()})
+	bo.Does(decide.SupportProposal{Proposal: id.String()})
 	bo.Refuses(vote("Ed"), "secret/pending")
 	passDrive(t, bo, ana)
 	passDrive(t, all...)
-	bo.Refuses(wish.Vote{Proposal: id.String(), Option: "Ed", Reason: "I like Ed"}, "secret/reason")
+	bo.Refuses(decide.Vote{Proposal: id.String(), Option: "Ed", Reason: "I like Ed"}, "secret/reason")
 	bo.Does(vote("Flo"))
 	for i, names := range []string{"Ed,Gus", "Gus", "Ed,Flo", "none", "Ed,Gus", "Flo,Gus", "Gus"} {
 		all[i].Does(vote(names))
 	}
 	passDrive(t, all...)
-	if n := nodetest.Ask(ana, func(v *desk.View) uint64 { return v.Coop.BallotsVerified() }); n != 1 {
+	if n := nodetest.Ask(ana, func(v *view.View) uint64 { return v.Coop.BallotsVerified() }); n != 1 {
 		t.Errorf("the event loop verified %d ballots, want only its own", n)
 	}
 	closePoll(id)
@@ -152,15 +153,15 @@ func TestTrusteeSignsOnlyWithStoredSecrets(t *testing.T) {
 	}
 	bo.Reopen()
 	street.Meet(ana, bo, cy)
-	ana.Await("the keys", func(v *desk.View) bool { return v.State.Proposals.ReadyKeys() == proposal.StockedKeys })
+	ana.Await("the keys", func(v *view.View) bool { return v.State.Proposals.ReadyKeys() == proposal.StockedKeys })
 
 	tablet := nodetest.Join(t, street, cy.DeviceCode(0), "tablet")
 	street.Meet(cy, tablet)
 	tablet.Await("joining", nodetest.Joined)
 	street.Meet(ana, tablet)
 	nodetest.AwaitSame(ana, bo, cy, tablet)
-	tablet.Does(wish.RevokeDevice{Device: cy.See().Device.String()})
-	bo.Await("the removal", func(v *desk.View) bool { return v.State.Committed.Proposals.Trustees().Stopped() })
+	tablet.Does(computer.RevokeDevice{Device: cy.See().Device.String()})
+	bo.Await("the removal", func(v *view.View) bool { return v.State.Committed.Proposals.Trustees().Stopped() })
 	if bo.Reopen(); len(trusteeSecrets(t, bo)) > 0 {
 		t.Error("the trustee kept the secrets of discarded keys")
 	}

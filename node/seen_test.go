@@ -9,14 +9,17 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // unseenNotifications lists a user's unseen notifications, each with its reason and subject.
 func unseenNotifications(h *nodetest.House) []string {
-	return nodetest.Ask(h, func(v *desk.View) (new []string) {
-		all, _ := v.Notifications()
+	return nodetest.Ask(h, func(v *view.View) (new []string) {
+		all, _ := service.Notifications(v)
 		for _, n := range all {
 			if n.New {
 				line := string(n.Why) + " " + n.What.Code
@@ -59,15 +62,15 @@ func TestEachUserIsNotifiedOnce(t *testing.T) {
 	wantNotifications(t, bo)
 
 	bread := bo.Does(offers("Bread")).String()
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
-	bo.Does(wish.Pay{Who: "treasury", Amount: "2", Unit: "euro"})
+	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	bo.Does(payments.Pay{Who: "treasury", Amount: "2", Unit: "euro"})
 	nodetest.AwaitSame(all...)
 	wantNotifications(t, ana, "treasurer news/pays-in", "account news/pays", "everybody news/offers")
 	wantNotifications(t, chi, "everybody news/offers")
 	wantNotifications(t, bo)
 	markSeen(t, all...)
 
-	chi.Does(wish.Comment{About: bread, Text: "Is it rye?"})
+	chi.Does(market.Comment{About: bread, Text: "Is it rye?"})
 	nodetest.AwaitSame(all...)
 	wantNotifications(t, bo, "yours news/said")
 	wantNotifications(t, ana)
@@ -77,23 +80,23 @@ func TestEachUserIsNotifiedOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	hear(ana, desk.Loud)
+	hear(ana, view.Loud)
 	wantNotifications(t, ana, "followed news/said")
-	bo.Does(wish.Comment{About: bread, Text: "Half of it."})
-	bo.Does(wish.Comment{About: bread, Text: "And wheat."})
+	bo.Does(market.Comment{About: bread, Text: "Half of it."})
+	bo.Does(market.Comment{About: bread, Text: "And wheat."})
 	nodetest.AwaitSame(all...)
 	wantNotifications(t, ana, "followed news/said +2")
 	wantNotifications(t, chi, "commented news/said +1")
-	hear(chi, desk.Quiet)
+	hear(chi, view.Quiet)
 	wantNotifications(t, chi)
-	hear(ana, desk.Normal)
+	hear(ana, view.Normal)
 	wantNotifications(t, ana)
 	nodetest.Refuse(t, ana.Hear(t.Context(), bread, "silent"), "hear/how", "silent")
-	nodetest.Refuse(t, ana.Hear(t.Context(), "aaaaaaaa", desk.Loud), "about/none")
+	nodetest.Refuse(t, ana.Hear(t.Context(), "aaaaaaaa", view.Loud), "about/none")
 
 	chi.Reopen()
 	wantNotifications(t, chi)
-	hear(chi, desk.Normal)
+	hear(chi, view.Normal)
 	wantNotifications(t, chi, "commented news/said +1")
 	for i := range 5 {
 		bo.Does(offers(fmt.Sprint("Jam ", i)))
@@ -103,7 +106,7 @@ func TestEachUserIsNotifiedOnce(t *testing.T) {
 	if err := ana.Hide(t.Context(), bread, true); err != nil {
 		t.Fatal(err)
 	}
-	hear(ana, desk.Loud)
+	hear(ana, view.Loud)
 	wantNotifications(t, ana, "everybody news/offers", "everybody news/offers", "everybody news/offers +2")
 }
 
@@ -113,20 +116,20 @@ func TestDecisionIsNotifiedDespiteEarlierOrder(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, ana, bo, chi)
-	id := bo.Does(wish.OpenProposal{Title: "Bo keeps the books", Effects: []string{"office:Bo,treasurer"}})
+	id := bo.Does(decide.OpenProposal{Title: "Bo keeps the books", Effects: []string{"office:Bo,treasurer"}})
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(ana)
 	street.Part(bo)
 	street.Part(chi)
-	chi.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+	chi.Does(decide.Vote{Proposal: id.String(), Option: "yes"})
 	for i := range 9 {
 		ana.Does(offers(fmt.Sprint("Pears ", i)))
 	}
-	mine := ana.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+	mine := ana.Does(decide.Vote{Proposal: id.String(), Option: "yes"})
 	markSeen(t, ana)
 	wantNotifications(t, ana)
 	street.Meet(ana, chi)
-	seen := ana.Await("the decision", func(v *desk.View) bool {
+	seen := ana.Await("the decision", func(v *view.View) bool {
 		p, _ := v.State.Proposals.Proposals.Get(id)
 		return p.Decided != record.ID{}
 	})
@@ -150,7 +153,7 @@ func TestAuthorIsNotifiedOfOwnConflict(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, phone, others[0])
 	costs := func(h *nodetest.House, id, price string) {
-		h.Does(wish.EditListing{ID: id, Listing: wish.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: id, Listing: market.Listing{Price: &price}})
 	}
 	street.Part(phone)
 	for _, id := range pears {
@@ -171,8 +174,8 @@ func TestAuthorIsNotifiedOfOwnConflict(t *testing.T) {
 	for _, id := range pears[1:] {
 		costs(ana, id, "1 hour")
 	}
-	if all := nodetest.Ask(ana, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all }); all[0].What.Code != "due/settle" ||
-		all[0].More != 0 || all[1].Why == desk.WhyDue {
+	if all := nodetest.Ask(ana, func(v *view.View) []view.Notification { all, _ := service.Notifications(v); return all }); all[0].What.Code != "due/settle" ||
+		all[0].More != 0 || all[1].Why == view.WhyDue {
 		t.Errorf("of one that is not settled it tells %+v", all)
 	}
 }
@@ -186,9 +189,9 @@ func TestUrgentTaskCausesOneReminder(t *testing.T) {
 	pears := offers("Pears")
 	pears.Listing.Expires = &ends
 	ana.Does(pears)
-	bo.Does(wish.OpenProposal{Title: "Tea", Days: 7})
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
-	bo.Does(wish.Request{Who: "Ana", Amount: "1", Unit: "euro"})
+	bo.Does(decide.OpenProposal{Title: "Tea", Days: 7})
+	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	bo.Does(payments.Request{Who: "Ana", Amount: "1", Unit: "euro"})
 	nodetest.AwaitSame(ana, bo)
 	markSeen(t, ana)
 	wantNotifications(t, ana)
@@ -203,7 +206,7 @@ func TestUrgentTaskCausesOneReminder(t *testing.T) {
 	wantNotifications(t, ana, "due due/vote", "due due/accept", "due due/pay")
 	markSeen(t, ana)
 	wantNotifications(t, ana)
-	if all := nodetest.Ask(ana, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all }); len(all) < 3 || all[0].Why != desk.WhyDue {
+	if all := nodetest.Ask(ana, func(v *view.View) []view.Notification { all, _ := service.Notifications(v); return all }); len(all) < 3 || all[0].Why != view.WhyDue {
 		t.Errorf("what waits is told no more: %+v", all)
 	}
 }

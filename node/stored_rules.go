@@ -6,15 +6,15 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/node/zone"
 )
 
 // foundingRecords is more than the number of records with which a new co-op adopts its rules.
 const foundingRecords = 8
 
-// MustUpgrade reports whether the co-op in a store is on rules before [desk.WorkingRules]. It needs no keys and writes
+// MustUpgrade reports whether the co-op in a store is on rules before [view.WorkingRules]. It needs no keys and writes
 // nothing, but may have to apply all records.
 func MustUpgrade(s *store.Store) (isOld bool, err error) {
 	defer func() {
@@ -39,7 +39,7 @@ func MustUpgrade(s *store.Store) (isOld bool, err error) {
 		if _, err := c.Restore(coop.Stored{Load: load, Records: count}); err != nil {
 			return false, err
 		}
-		if c.People().Rules >= desk.WorkingRules {
+		if c.People().Rules >= view.WorkingRules {
 			return false, nil
 		}
 	}

@@ -6,20 +6,21 @@ import (
 
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // TestAwaitedVotesFollowTheUser checks that a copy of a desk for someone else does not reuse the cached votes.
 func TestAwaitedVotesFollowTheUser(t *testing.T) {
 	t.Parallel()
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	ana.Votes(ana.Does(wish.OpenProposal{Title: "Fridge"}), proposal.Yes)
+	ana.Votes(ana.Does(decide.OpenProposal{Title: "Fridge"}), proposal.Yes)
 	bo := others[0].See().Me
-	hasToVote := func(v *desk.View) bool {
-		return slices.ContainsFunc(v.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskVote })
+	hasToVote := func(v *view.View) bool {
+		return slices.ContainsFunc(service.Tasks(v), func(l view.TaskList) bool { return l.Kind == decide.TaskVote })
 	}
-	got := nodetest.Ask(ana, func(v *desk.View) []bool {
+	got := nodetest.Ask(ana, func(v *view.View) []bool {
 		own := hasToVote(v)
 		his := *v
 		his.Me = bo

@@ -9,7 +9,8 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -29,11 +30,11 @@ const (
 // tellerMemory holds the local facts about confirmations, which no record shows. The loop owns it, except for the
 // atomic fields, which hold Unix milliseconds.
 type tellerMemory struct {
-	reversals  []desk.Reversal // oldest first; replaced and never modified, so that views can share it
+	reversals  []view.Reversal // oldest first; replaced and never modified, so that views can share it
 	leaderWait replica.LeaderWait
 	heard      replica.Heard
 	saved      bool // whether the store has a value for synced
-	warned     bool // whether the event log has the warning of [desk.View.Unsynced] for the current absence
+	warned     bool // whether the event log has the warning of [tellers.Unsynced] for the current absence
 
 	synced   atomic.Int64 // when the node last completed a pull or read a sync file
 	awaited  atomic.Int64 // when a command last waited in vain for that
@@ -58,7 +59,7 @@ func (n *Node) loadTellerMemory() error {
 }
 
 // lay copies the memory into a view.
-func (m *tellerMemory) lay(h *desk.Local) {
+func (m *tellerMemory) lay(h *view.Local) {
 	h.Reversals = m.reversals
 	h.TellerHeard = m.heard
 	if m.synced.Load() != 0 {
@@ -81,14 +82,14 @@ func (n *Node) updateTellerMemory(out replica.Output) {
 	}
 	if lost := n.coop.TakeReversal(); lost != nil && n.checkpoint.joined {
 		n.panics(func() {
-			if r, matters := n.view().NoteReversal(lost); matters {
+			if r, matters := tellers.NoteReversal(n.view(), lost); matters {
 				n.addReversal(r)
 			}
 		})
 	}
-	if len(out.Gossip) > 0 && !n.tellers.warned && n.since(&n.tellers.synced) >= desk.UnsyncedAfter {
+	if len(out.Gossip) > 0 && !n.tellers.warned && n.since(&n.tellers.synced) >= tellers.UnsyncedAfter {
 		n.tellers.warned = true
-		if why := n.view().Unsynced(); why != nil {
+		if why := tellers.Unsynced(n.view()); why != nil {
 			n.events.say(why)
 		}
 	}
@@ -104,8 +105,8 @@ func (n *Node) rememberHeard(out replica.Output) {
 	}
 }
 
-func (n *Node) addReversal(r desk.Reversal) {
-	kept := slices.DeleteFunc(slices.Clone(n.tellers.reversals), func(o desk.Reversal) bool {
+func (n *Node) addReversal(r view.Reversal) {
+	kept := slices.DeleteFunc(slices.Clone(n.tellers.reversals), func(o view.Reversal) bool {
 		return o.Log == r.Log || n.coop.Extends(o.Log)
 	})
 	n.tellers.reversals = append(kept[max(0, len(kept)-maxReversals+1):], r)
@@ -126,15 +127,15 @@ func (n *Node) noteContact() {
 	n.tellers.synced.Store(n.cfg.Now().UnixMilli())
 	n.tellers.warned, n.tellers.saved = false, true
 	n.remember(syncedName, n.tellers.synced.Load())
-	if gap >= desk.UnsyncedAfter {
+	if gap >= tellers.UnsyncedAfter {
 		n.followers.wake()
 	}
 }
 
-// awaitContact gives a teller that is [desk.View.Unsynced] up to maxPingWait to sync before it signs. After a failure
+// awaitContact gives a teller that is [tellers.Unsynced] up to maxPingWait to sync before it signs. After a failure
 // it does not wait again for a day.
 func (n *Node) awaitContact(ctx context.Context) {
-	if n.since(&n.tellers.synced) < desk.UnsyncedAfter || n.since(&n.tellers.awaited).Abs() < 24*time.Hour {
+	if n.since(&n.tellers.synced) < tellers.UnsyncedAfter || n.since(&n.tellers.awaited).Abs() < 24*time.Hour {
 		return
 	}
 	defer n.tellers.awaited.Store(n.cfg.Now().UnixMilli())
@@ -142,7 +143,7 @@ func (n *Node) awaitContact(ctx context.Context) {
 	defer cancel()
 	changed, err := n.Follow(ctx)
 	var wait bool
-	check := func() { wait = n.network != nil && n.view().Unsynced() != nil }
+	check := func() { wait = n.network != nil && tellers.Unsynced(n.view()) != nil }
 	for err == nil && n.readDurable(ctx, check) == nil && wait {
 		n.Probe()
 		select {
@@ -153,15 +154,15 @@ func (n *Node) awaitContact(ctx context.Context) {
 	}
 }
 
-// CheckSynced tries to sync if this device is [desk.View.Unsynced], and returns that warning if it still is. An
+// CheckSynced tries to sync if this device is [tellers.Unsynced], and returns that warning if it still is. An
 // interactive caller should then ask the user before [Node.Do], which would sign anyway.
 func (n *Node) CheckSynced(ctx context.Context) (warning error) {
-	if n.since(&n.tellers.synced) < desk.UnsyncedAfter || n.since(&n.tellers.accepted).Abs() < 24*time.Hour {
+	if n.since(&n.tellers.synced) < tellers.UnsyncedAfter || n.since(&n.tellers.accepted).Abs() < 24*time.Hour {
 		return nil
 	}
 	n.awaitContact(ctx)
-	err := n.Read(ctx, func(v *desk.View) {
-		if why := v.Unsynced(); why != nil {
+	err := n.Read(ctx, func(v *view.View) {
+		if why := tellers.Unsynced(v); why != nil {
 			warning = why
 		}
 	})

@@ -6,7 +6,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 func TestSoleTellerRemembersManyDevices(t *testing.T) {
@@ -19,8 +19,8 @@ func TestSoleTellerRemembersManyDevices(t *testing.T) {
 	for _, other := range others {
 		street.Meet(ana, other)
 	}
-	heard := func(v *desk.View) int { return len(v.TellerHeard.Pulled) }
-	ana.Await("a pull from everyone", func(v *desk.View) bool { return heard(v) == len(names) })
+	heard := func(v *view.View) int { return len(v.TellerHeard.Pulled) }
+	ana.Await("a pull from everyone", func(v *view.View) bool { return heard(v) == len(names) })
 	ana.Reopen()
 	if got := nodetest.Ask(ana, heard); got != len(names) {
 		t.Errorf("after a restart it has heard %d devices, want %d", got, len(names))

@@ -4,8 +4,10 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/tellers"
+	"coop/node/view"
 )
 
 // The check for a long absence reads the state while the first new records are on their way to the store.
@@ -17,14 +19,14 @@ func TestTellerStoresWhatArrivesAfterALongAbsence(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, cy)
 	street.Part(ana)
 	street.Part(cy)
-	bo.Does(wish.CloseListing{ID: plums.String()})
+	bo.Does(market.CloseListing{ID: plums.String()})
 	bo.Offers("Figs")
-	paid := bo.Does(wish.Pay{Who: "Cy", Amount: "1"})
+	paid := bo.Does(payments.Pay{Who: "Cy", Amount: "1"})
 	for _, h := range []*nodetest.House{ana, bo} {
-		h.Sleep(2 * desk.UnsyncedAfter)
+		h.Sleep(2 * tellers.UnsyncedAfter)
 	}
 	ana.Reopen()
 	carryDrive(t, bo, ana)
-	ana.Await("the payment", func(v *desk.View) bool { return v.State.Ledger.Payments.Has(paid) })
+	ana.Await("the payment", func(v *view.View) bool { return v.State.Ledger.Payments.Has(paid) })
 	ana.Offers("Pears")
 }

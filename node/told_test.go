@@ -14,8 +14,8 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -182,8 +182,8 @@ func TestSuspendedTellerWritesNoAcks(t *testing.T) {
 	ana.Reopen()
 	street.Meet(ana, bo)
 	ana.Await("it has noticed the other copy", broken("home/copy-signed"))
-	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "1"})
-	ana.Await("the payment", func(*desk.View) bool { return held(ana, paid) })
+	paid := bo.Does(payments.Pay{Who: "Ana", Amount: "1"})
+	ana.Await("the payment", func(*view.View) bool { return held(ana, paid) })
 	// A sole teller waits for nobody, so an acknowledgement would be stored with
 	// the payment.
 	last := must[*record.Record](t)(ana.Store.Record(ana.Store.Count() - 1))

@@ -10,7 +10,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/view"
 )
 
 // TestInvitationOfAnotherHistoryNeverJoins checks that a node does not join if its invitation pins
@@ -29,7 +30,7 @@ func TestInvitationOfAnotherHistoryNeverJoins(t *testing.T) {
 			change(&invite)
 			bo := nodetest.Join(t, street, invite.String(), "Bo")
 			street.Meet(ana, bo)
-			v := bo.Await("all is pulled", func(v *desk.View) bool {
+			v := bo.Await("all is pulled", func(v *view.View) bool {
 				return v.Me.ID != record.ID{} && len(v.Peers) == 1 && v.Peers[0].Equal && v.State.Records > 2
 			})
 			if invite.Leader == named.Leader && invite.Anchors == named.Anchors {
@@ -40,7 +41,7 @@ func TestInvitationOfAnotherHistoryNeverJoins(t *testing.T) {
 				t.Fatal(err)
 			}
 			before := v.State.Records
-			more := func(v *desk.View) bool { return v.State.Records > before && v.Peers[0].Equal }
+			more := func(v *view.View) bool { return v.State.Records > before && v.Peers[0].Equal }
 			if v = bo.Await("more is pulled", more); v.Joined {
 				t.Error("Bo joined")
 			}
@@ -128,7 +129,7 @@ func TestRestoredStoreSignsNothingUntilCaughtUp(t *testing.T) {
 		bo.Refuses(offers("Pears"), map[bool]string{false: "home/put-back", true: "home/moved"}[whole])
 		street.Meet(ana, bo)
 		if !whole {
-			bo.Await("it signs again", func(v *desk.View) bool { return v.Broken == nil })
+			bo.Await("it signs again", func(v *view.View) bool { return v.Broken == nil })
 			if err := pears(t, bo); err != nil {
 				t.Error(err)
 			}
@@ -226,7 +227,7 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 		t.Fatal(err)
 	}
 	street.Meet(ana, bo)
-	ana.Await("Ana holds the fork", func(*desk.View) bool { return len(misbehaviourReports(ana)) == 1 })
+	ana.Await("Ana holds the fork", func(*view.View) bool { return len(misbehaviourReports(ana)) == 1 })
 	bo.Close()
 
 	restoreDirectory(t, dir, after)
@@ -236,7 +237,7 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 	}
 	street.Meet(ana, bo)
 	for _, when := range []string{"told", "started again"} {
-		bo.Await("it knows that its device forked", func(v *desk.View) bool {
+		bo.Await("it knows that its device forked", func(v *view.View) bool {
 			return nodetest.Says(v.Broken, "device/forked")
 		})
 		bo.Refuses(offers("Pears"), "device/out", "device/forked")
@@ -245,12 +246,12 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 		if len(found) != 1 || found[0].Kind != coop.TroubleFork {
 			t.Fatalf("%s: the trouble shown is %v", when, found)
 		}
-		signed := nodetest.Ask(bo, func(v *desk.View) []desk.Signed {
-			shown, err := v.FindTrouble(found[0].ID.String())
+		signed := nodetest.Ask(bo, func(v *view.View) []computer.Signed {
+			shown, err := computer.FindTrouble(v, found[0].ID.String())
 			if err != nil {
 				t.Errorf("%s: %v", when, err)
 			}
-			return v.SignedRecord(shown.Evidence)
+			return computer.SignedRecord(v, shown.Evidence)
 		})
 		if len(signed) != 2 || signed[0].Seq != signed[1].Seq || signed[0].ID == signed[1].ID {
 			t.Errorf("%s: the records shown are no fork", when)
@@ -273,17 +274,17 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 }
 
 // misbehaviourReports returns the misbehaviour reports of a house's node.
-func misbehaviourReports(h *nodetest.House) []desk.Trouble {
-	return nodetest.Ask(h, func(v *desk.View) []desk.Trouble {
-		found, _ := v.Troubles()
+func misbehaviourReports(h *nodetest.House) []computer.Trouble {
+	return nodetest.Ask(h, func(v *view.View) []computer.Trouble {
+		found, _ := computer.Troubles(v)
 		return found
 	})
 }
 
 // broken returns a condition that holds when a node cannot write for the given
 // reason.
-func broken(code string) func(*desk.View) bool {
-	return func(v *desk.View) bool { return v.Broken != nil && v.Broken.Code == code }
+func broken(code string) func(*view.View) bool {
+	return func(v *view.View) bool { return v.Broken != nil && v.Broken.Code == code }
 }
 
 // TestDeviceInvitationOutlastsSuspension checks that a device invitation is not used up while signing is

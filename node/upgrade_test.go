@@ -10,16 +10,23 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/books"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 )
 
 const upgradeFirst = "rules/upgrade-first"
 
-var upgradeProposal = wish.OpenProposal{Title: "Upgrade", Effects: []string{fmt.Sprint("rules:", member.Rules)}}
+var upgradeProposal = decide.OpenProposal{Title: "Upgrade", Effects: []string{fmt.Sprint("rules:", member.Rules)}}
 
 func forEachOldRules(t *testing.T, test func(t *testing.T, rules int64)) {
-	for rules := int64(1); rules < desk.WorkingRules; rules++ {
+	for rules := int64(1); rules < view.WorkingRules; rules++ {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
 			t.Parallel()
 			test(t, rules)
@@ -31,17 +38,17 @@ func TestOldRulesRefuseNewWorkUntilTheUpgrade(t *testing.T) {
 	forEachOldRules(t, func(t *testing.T, rules int64) {
 		_, ana, others := nodetest.OnRules(t, rules, "Bo")
 		bo := others[0]
-		pay := wish.Pay{Who: "Bo", Amount: "2"}
-		for _, cmd := range []wish.Command{
+		pay := payments.Pay{Who: "Bo", Amount: "2"}
+		for _, cmd := range []command.Command{
 			pay,
-			wish.Pay{Who: "Nobody", Amount: "much"}, // the upgrade comes before any lesser mistake
-			wish.DraftProposal{Title: "A shed", Text: "Shall we?"},
-			wish.Rename{Name: "Anna"},
-			wish.OpenProposal{Title: "No effect"},
-			wish.OpenProposal{Title: "Both", Effects: append([]string{"office:Bo,treasurer"}, upgradeProposal.Effects...)},
-			wish.OpenProposal{Title: "By fields", Changes: []wish.Change{{Kind: proposal.EffectExpel}}},
-			wish.OpenProposal{Title: "A poll", Type: "consent", Effects: upgradeProposal.Effects},
-			wish.OnBehalfOf("", pay),
+			payments.Pay{Who: "Nobody", Amount: "much"}, // the upgrade comes before any lesser mistake
+			decide.DraftProposal{Title: "A shed", Text: "Shall we?"},
+			people.Rename{Name: "Anna"},
+			decide.OpenProposal{Title: "No effect"},
+			decide.OpenProposal{Title: "Both", Effects: append([]string{"office:Bo,treasurer"}, upgradeProposal.Effects...)},
+			decide.OpenProposal{Title: "By fields", Changes: []command.Change{{Kind: proposal.EffectExpel}}},
+			decide.OpenProposal{Title: "A poll", Type: "consent", Effects: upgradeProposal.Effects},
+			command.OnBehalfOf("", pay),
 		} {
 			ana.Refuses(cmd, upgradeFirst)
 		}
@@ -60,19 +67,19 @@ func TestOldRulesLetMembersFinishAndLeave(t *testing.T) {
 	forEachOldRules(t, func(t *testing.T, rules int64) {
 		street, ana, others := nodetest.OnRules(t, rules, "Bo")
 		bo := others[0]
-		var payments []string
+		var list []string
 		for _, amount := range []string{"1", "2", "4"} {
-			payments = append(payments, ana.Does(nodetest.AsEarlierRelease(wish.Pay{Who: "Bo", Amount: amount})).String())
+			list = append(list, ana.Does(nodetest.AsEarlierRelease(payments.Pay{Who: "Bo", Amount: amount})).String())
 		}
-		listing := ana.Does(nodetest.AsEarlierRelease(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Plums")}}))
+		listing := ana.Does(nodetest.AsEarlierRelease(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Plums")}}))
 		nodetest.AwaitSame(ana, bo)
 
-		bo.Does(wish.Accept{Payment: payments[0]})
-		bo.Does(wish.Decline{Payment: payments[1]})
-		ana.Does(wish.Cancel{Payment: payments[2]})
-		ana.Does(wish.CloseListing{ID: listing.String()})
-		ana.Does(wish.Erase{ID: listing.String()})
-		ana.Does(wish.WithdrawProposal{Proposal: ana.Does(upgradeProposal).String()})
+		bo.Does(payments.Accept{Payment: list[0]})
+		bo.Does(payments.Decline{Payment: list[1]})
+		ana.Does(payments.Cancel{Payment: list[2]})
+		ana.Does(market.CloseListing{ID: listing.String()})
+		ana.Does(market.Erase{ID: listing.String()})
+		ana.Does(decide.WithdrawProposal{Proposal: ana.Does(upgradeProposal).String()})
 		nodetest.AwaitSame(ana, bo)
 		v := bo.See()
 		if got := v.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Balance; got != 100 {
@@ -82,9 +89,9 @@ func TestOldRulesLetMembersFinishAndLeave(t *testing.T) {
 		tablet := nodetest.Join(t, street, bo.DeviceCode(0), "tablet")
 		street.Meet(bo, tablet)
 		tablet.Await("the second device", nodetest.Joined)
-		bo.Does(wish.RevokeDevice{Device: "tablet"})
-		bo.Does(wish.Leave{Coop: "Willow Street"})
-		ana.Await("Bo has left", func(now *desk.View) bool {
+		bo.Does(computer.RevokeDevice{Device: "tablet"})
+		bo.Does(people.Leave{Coop: "Willow Street"})
+		ana.Await("Bo has left", func(now *view.View) bool {
 			m, _ := now.State.People.Members.Get(v.Me.ID)
 			return m.Gone()
 		})
@@ -92,10 +99,10 @@ func TestOldRulesLetMembersFinishAndLeave(t *testing.T) {
 }
 
 // tasksOf returns the kinds of a user's tasks, and the one to upgrade.
-func tasksOf(h *nodetest.House) (kinds []desk.TaskKind, upgrade desk.Task) {
-	for _, list := range nodetest.Ask(h, (*desk.View).Tasks) {
+func tasksOf(h *nodetest.House) (kinds []view.TaskKind, upgrade view.Task) {
+	for _, list := range nodetest.Ask(h, service.Tasks) {
 		kinds = append(kinds, list.Kind)
-		if list.Kind == desk.TaskUpgrade {
+		if list.Kind == computer.TaskUpgrade {
 			upgrade = list.Tasks[0]
 		}
 	}
@@ -105,7 +112,7 @@ func tasksOf(h *nodetest.House) (kinds []desk.TaskKind, upgrade desk.Task) {
 func wantUpgradeTask(t *testing.T, h *nodetest.House, code string, missing ...*nodetest.House) {
 	t.Helper()
 	kinds, task := tasksOf(h)
-	if task.What == nil || task.What.Code != code || slices.Contains(kinds, desk.TaskVote) {
+	if task.What == nil || task.What.Code != code || slices.Contains(kinds, decide.TaskVote) {
 		t.Fatalf("%s has the tasks %v with %v, want %s and no second task to vote", h.Name, kinds, task.What, code)
 	}
 	if len(task.People) != len(missing) {
@@ -139,7 +146,7 @@ func TestUpgradeTaskSaysWhoseVoteIsMissing(t *testing.T) {
 	ana.Votes(id, proposal.Yes)
 	chi.Votes(id, proposal.Yes)
 	nodetest.AwaitSame(ana, bo, chi)
-	if kinds, _ := tasksOf(ana); slices.Contains(kinds, desk.TaskUpgrade) {
+	if kinds, _ := tasksOf(ana); slices.Contains(kinds, computer.TaskUpgrade) {
 		t.Error("the task remains after the upgrade")
 	}
 }
@@ -154,19 +161,19 @@ func TestUpgradeIsProposedAgainWithoutAnInactiveMember(t *testing.T) {
 	wantUpgradeTask(t, ana, "task/upgrade-votes", bo)
 	bo.Close()
 
-	rest := ana.Does(wish.OpenProposal{Title: "Bo is away", Effects: []string{"rest:Bo"}})
+	rest := ana.Does(decide.OpenProposal{Title: "Bo is away", Effects: []string{"rest:Bo"}})
 	ana.Votes(rest, proposal.Yes)
 	ana.Sleep((proposal.RestDays + 1) * 24 * time.Hour)
 	if err := ana.ClockOK(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	ana.Does(wish.CloseProposal{Proposal: rest.String()})
+	ana.Does(decide.CloseProposal{Proposal: rest.String()})
 	if p, _ := ana.See().State.Proposals.Proposals.Get(rest); p.Status != proposal.StatusPassed {
 		t.Fatalf("the proposal to mark Bo inactive is %s", p.Status)
 	}
 	wantUpgradeTask(t, ana, "task/upgrade-first")
 	ana.Votes(ana.Does(upgradeProposal), proposal.Yes)
-	ana.Await("the upgrade", func(v *desk.View) bool { return !v.MustUpgrade() })
+	ana.Await("the upgrade", func(v *view.View) bool { return !v.MustUpgrade() })
 }
 
 func TestUpgradeTaskFollowsWhatTheTellersKnow(t *testing.T) {
@@ -175,22 +182,22 @@ func TestUpgradeTaskFollowsWhatTheTellersKnow(t *testing.T) {
 	ana.Close()
 	bo.HearsRules(teller, 6)
 	wantUpgradeTask(t, bo, "task/upgrade-tellers")
-	bo.HearsRules(teller, desk.WorkingRules)
+	bo.HearsRules(teller, view.WorkingRules)
 	wantUpgradeTask(t, bo, "task/upgrade-first")
-	if got := nodetest.Ask(bo, (*desk.View).NextRules); got != desk.WorkingRules {
+	if got := nodetest.Ask(bo, (*view.View).NextRules); got != view.WorkingRules {
 		t.Errorf("Bo would propose rules %d, which the teller lacks", got)
 	}
 }
 
 func TestTasksForNewWorkWaitForTheUpgrade(t *testing.T) {
 	_, ana, _ := nodetest.OnRules(t, 6)
-	budget := wish.OpenProposal{Title: "Paint", Effects: []string{"budget:Ana,3 euro,Paint,0,0"}}
+	budget := decide.OpenProposal{Title: "Paint", Effects: []string{"budget:Ana,3 euro,Paint,0,0"}}
 	ana.Votes(ana.Does(nodetest.AsEarlierRelease(budget)), proposal.Yes)
-	if kinds, _ := tasksOf(ana); slices.Contains(kinds, desk.TaskPayExpense) {
+	if kinds, _ := tasksOf(ana); slices.Contains(kinds, books.TaskPayExpense) {
 		t.Error("Ana is asked to pay, which would be refused")
 	}
 	ana.Votes(ana.Does(upgradeProposal), proposal.Yes)
-	if kinds, _ := tasksOf(ana); !slices.Contains(kinds, desk.TaskPayExpense) {
+	if kinds, _ := tasksOf(ana); !slices.Contains(kinds, books.TaskPayExpense) {
 		t.Errorf("after the upgrade Ana has only the tasks %v", kinds)
 	}
 }

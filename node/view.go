@@ -9,15 +9,17 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service"
+	"coop/node/service/computer"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
 // view returns a read view of the node's current state.
-func (n *Node) view() *desk.View {
-	v := &desk.View{Subjects: desk.Subjects, Coop: n.coop, Device: n.cfg.DataDir.Device().Public(),
+func (n *Node) view() *view.View {
+	v := &view.View{Subjects: service.Subjects, Coop: n.coop, Device: n.cfg.DataDir.Device().Public(),
 		Now: n.cfg.Now(), Load: n.load,
 		Local: n.localStatus(), Cache: &n.viewCache, Panics: n.panics, Keyring: n.keyring}
 	v.Refused, v.Searches = n.refusals.snapshot().has, n.Prefs.Searches()
@@ -28,7 +30,7 @@ func (n *Node) view() *desk.View {
 		v.Peers, v.Delays = n.replica.Peers(), n.replica.Delays()
 		n.others.See(n.coop, v.Peers)
 		v.Others = n.others.Clone()
-		desk.DropJoins(n.joins, v.Peers, n.coop.Introduced)
+		view.DropJoins(n.joins, v.Peers, n.coop.Introduced)
 		v.Joins = slices.Collect(maps.Values(n.joins))
 	}
 	if n.network != nil {
@@ -38,7 +40,7 @@ func (n *Node) view() *desk.View {
 		}
 	}
 	if network, ok := n.network.(measuringNetwork); ok {
-		v.Links = sync.OnceValue(func() desk.Links { return n.links(network, v.Where) })
+		v.Links = sync.OnceValue(func() view.Links { return n.links(network, v.Where) })
 	}
 	if n.coop.History().Len() > 0 {
 		v.State = n.coop.State()
@@ -48,9 +50,9 @@ func (n *Node) view() *desk.View {
 }
 
 // localStatus returns the part of the view that describes this device.
-func (n *Node) localStatus() desk.Local {
+func (n *Node) localStatus() view.Local {
 	secrets := n.cfg.DataDir.Secrets()
-	h := desk.Local{
+	h := view.Local{
 		Proof: n.rollback.Proof(), Events: n.events.recent(),
 		Waits: nilIfZero(n.handshake.Waits), ShutOut: nilIfZero(n.handshake.ShutOut),
 		Words: secrets.Words != "", VerificationCode: n.verificationCode, Guard: n.KeyLock.Guard(),
@@ -72,7 +74,7 @@ func (n *Node) localStatus() desk.Local {
 		h.Clock = doubt.Why
 		h.ClockBlocked = doubt.Blocked
 	}
-	h.Known = h.Joined || (secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors))
+	h.Known = h.Joined || (secrets.Kept.Back && computer.Reaches(n.coop, secrets.Kept.Anchors))
 	none := func() []string { return nil }
 	h.Addrs, h.Relays = none, none
 	if n.network != nil {
@@ -108,13 +110,13 @@ func (n *Node) cannotWrite() *reason.Reason {
 // event loop, so f must be quick, must not wait for the node, and must not
 // retain the view's Coop. Read returns when the records that f saw are durable,
 // or their write has failed.
-func (n *Node) Read(ctx context.Context, f func(*desk.View)) error {
+func (n *Node) Read(ctx context.Context, f func(*view.View)) error {
 	return n.readDurable(ctx, func() { f(n.view()) })
 }
 
 // doWithView is like [queue.do], but passes f a view. It fails if the node has
 // no co-op to show yet.
-func (n *Node) doWithView(ctx context.Context, f func(*desk.View) error) error {
+func (n *Node) doWithView(ctx context.Context, f func(*view.View) error) error {
 	return n.do(ctx, func() error {
 		v := n.view()
 		if v.State == nil || !v.Known {
@@ -127,7 +129,7 @@ func (n *Node) doWithView(ctx context.Context, f func(*desk.View) error) error {
 // Look returns a view of a data directory on which no node is running. The
 // view's Known field reports whether the store holds the co-op that the
 // directory has joined or was invited to. Look writes nothing except caches.
-func Look(dataDir *keys.DataDir, s *store.Store, now time.Time) (v *desk.View, err error) {
+func Look(dataDir *keys.DataDir, s *store.Store, now time.Time) (v *view.View, err error) {
 	n, err := loadNode(Config{DataDir: dataDir, Store: s, Log: slog.New(slog.DiscardHandler),
 		Now: func() time.Time { return now }})
 	if err != nil {
@@ -138,6 +140,6 @@ func Look(dataDir *keys.DataDir, s *store.Store, now time.Time) (v *desk.View, e
 		return nil, err
 	}
 	v = n.view()
-	v.Known = v.State != nil && (invite == nil || desk.Holds(n.coop, *invite))
+	v.Known = v.State != nil && (invite == nil || computer.Holds(n.coop, *invite))
 	return v, nil
 }

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/wire"
 )
 
@@ -23,7 +23,7 @@ func TestCertificatesAreVerifiedOutsideTheLoop(t *testing.T) {
 	before := record.Remembered()
 	busy, over, read := make(chan struct{}), make(chan struct{}), make(chan error, 1)
 	go func() {
-		read <- ana.Read(t.Context(), func(*desk.View) {
+		read <- ana.Read(t.Context(), func(*view.View) {
 			close(busy)
 			<-over
 		})

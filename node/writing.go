@@ -14,10 +14,12 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/live"
+	"coop/node/service"
+	"coop/node/service/peers"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -100,9 +102,9 @@ func (h *writingHost) Stored(name string) ([]byte, error) { return h.n.cfg.Store
 func (h *writingHost) Signer(ref history.Ref) record.Key { return h.n.coop.History().At(ref).Device }
 
 // view returns a view of the records alone, which is much cheaper than [Node.view].
-func (h *writingHost) view() *desk.View {
-	return &desk.View{
-		Subjects: desk.Subjects, Coop: h.n.coop, State: h.n.coop.State(), Device: h.Device(), Cache: &h.n.viewCache,
+func (h *writingHost) view() *view.View {
+	return &view.View{
+		Subjects: service.Subjects, Coop: h.n.coop, State: h.n.coop.State(), Device: h.Device(), Cache: &h.n.viewCache,
 	}
 }
 
@@ -130,7 +132,7 @@ func (h *writingHost) Permit(doc record.ID) error {
 }
 
 // mayEditText returns why the rules forbid the user to edit the text of a draft or a listing, or nil.
-func mayEditText(v *desk.View, doc record.ID) error {
+func mayEditText(v *view.View, doc record.ID) error {
 	if l, ok := v.State.Listings.Get(doc); ok && l.Owner != v.Owner() {
 		return reason.New("field/of-another", "text")
 	}
@@ -180,8 +182,8 @@ func (h *writingHost) Status(doc, last record.ID) live.Status {
 	if !wrote || !v.State.Texts.Has(doc) {
 		return status
 	}
-	status.Delivery = string(v.DeliveryOf(ref))
-	for _, id := range v.ReachOf(last).Held {
+	status.Delivery = string(peers.DeliveryOf(v, ref))
+	for _, id := range peers.ReachOf(v, last).Held {
 		if id != v.Me.ID {
 			status.Reached = append(status.Reached, live.Person{ID: id, Name: v.Labels().Name(id)})
 		}

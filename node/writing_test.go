@@ -9,10 +9,11 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/live"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 // An editor is a client of a house's live session.
@@ -64,7 +65,7 @@ func (e editor) await(what string, is func(live.Update) bool) {
 
 func wantSigned(t *testing.T, h *nodetest.House, draft record.ID, want string) {
 	t.Helper()
-	got := nodetest.Ask(h, func(v *desk.View) string {
+	got := nodetest.Ask(h, func(v *view.View) string {
 		text, _ := v.State.Texts.Get(draft)
 		return text.Text
 	})
@@ -75,7 +76,7 @@ func wantSigned(t *testing.T, h *nodetest.House, draft record.ID, want string) {
 
 func TestTypingIsSignedByItselfAndSaysWhomItReached(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	draft := ana.Does(wish.DraftProposal{Title: "Flour", Text: "Buy flour."})
+	draft := ana.Does(decide.DraftProposal{Title: "Flour", Text: "Buy flour."})
 	nodetest.AwaitSame(ana, others[0])
 	here, there := openEditor(t, ana, draft), openEditor(t, others[0], draft)
 	if u := here.types(live.Splice{At: 4, Text: "rye "}); !u.Status.Unsigned && !here.Saved() {
@@ -92,10 +93,10 @@ func TestTypingIsSignedByItselfAndSaysWhomItReached(t *testing.T) {
 
 func TestFormSavedDuringTypingMisplacesNothing(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
-	draft := ana.Does(wish.DraftProposal{Title: "Fee", Text: "The fee is 12 euro."})
+	draft := ana.Does(decide.DraftProposal{Title: "Fee", Text: "The fee is 12 euro."})
 	e := openEditor(t, ana, draft)
 	e.types(live.Splice{At: 12, Del: 1, Text: "5"})
-	ana.Does(wish.EditText{Draft: draft.String(), Text: "New: The fee is 12 euro.", Base: []record.ID{draft}})
+	ana.Does(decide.EditText{Draft: draft.String(), Text: "New: The fee is 12 euro.", Base: []record.ID{draft}})
 	wantSigned(t, ana, draft, "New: The fee is 15 euro.")
 	e.types(live.Splice{At: 13, Text: "0"})
 	ana.Reopen()
@@ -104,7 +105,7 @@ func TestFormSavedDuringTypingMisplacesNothing(t *testing.T) {
 
 func TestTypingIsRecoveredOnceAfterARestart(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
-	draft := ana.Does(wish.DraftProposal{Title: "Flour", Text: "Buy ."})
+	draft := ana.Does(decide.DraftProposal{Title: "Flour", Text: "Buy ."})
 	e := openEditor(t, ana, draft)
 	e.types(live.Splice{At: 4, Text: "flo"})
 	ana.Reopen() // the editor never hears that this was signed
@@ -123,7 +124,7 @@ func TestTypingIsRecoveredOnceAfterARestart(t *testing.T) {
 func TestLockedKeysRefuseTypingButSignWhatWasAccepted(t *testing.T) {
 	const passphrase = "a long enough passphrase"
 	_, ana, _ := nodetest.Willow(t, true)
-	draft := ana.Does(wish.DraftProposal{Title: "Flour", Text: "."})
+	draft := ana.Does(decide.DraftProposal{Title: "Flour", Text: "."})
 	if err := ana.KeyLock.Protect(keys.GuardPassphrase, passphrase, ""); err != nil {
 		t.Fatal(err)
 	}
@@ -147,7 +148,7 @@ func TestLockedKeysRefuseTypingButSignWhatWasAccepted(t *testing.T) {
 
 func TestPasteOfSeveralRecordsIsSignedWhole(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
-	draft := ana.Does(wish.DraftProposal{Title: "Handbook", Text: "ab"})
+	draft := ana.Does(decide.DraftProposal{Title: "Handbook", Text: "ab"})
 	e := openEditor(t, ana, draft)
 	paste := strings.Repeat("Grüße 🙂\n", 30_000)
 	e.types(live.Splice{At: 2, Text: "c"}, live.Splice{At: 1, Text: paste})
@@ -159,7 +160,7 @@ func TestPasteOfSeveralRecordsIsSignedWhole(t *testing.T) {
 
 func TestOnlyItsOwnerWritesAListingUntilItIsErased(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	pears := ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Pears")}})
+	pears := ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Pears")}})
 	nodetest.AwaitSame(ana, others[0])
 	_, err := openEditor(t, others[0], pears).try(live.Splice{Text: "Rotten"})
 	nodetest.Refuse(t, err, "field/of-another")
@@ -169,19 +170,19 @@ func TestOnlyItsOwnerWritesAListingUntilItIsErased(t *testing.T) {
 	if _, err := ana.Writing.Flush(t.Context(), pears); err != nil {
 		t.Fatal(err)
 	}
-	others[0].Await("the text", func(v *desk.View) bool {
+	others[0].Await("the text", func(v *view.View) bool {
 		l, _ := v.State.Listings.Get(pears)
 		return l.Text == "Ripe"
 	})
-	ana.Does(wish.Erase{ID: pears.String()})
-	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Listings.Has(pears) })
+	ana.Does(market.Erase{ID: pears.String()})
+	ana.Await("the erasure", func(v *view.View) bool { return !v.State.Listings.Has(pears) })
 	_, err = e.Open(t.Context(), ana.Writing, pears)
 	nodetest.Refuse(t, err, "document/unknown")
 }
 
 func TestSettledDraftIsVotedOnAsTheEditorShowsIt(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
-	draft := ana.Does(wish.DraftProposal{Title: "Flour", Text: "Buy flour."})
+	draft := ana.Does(decide.DraftProposal{Title: "Flour", Text: "Buy flour."})
 	nodetest.AwaitSame(ana, others[0])
 	street.Part(ana)
 	for h, word := range map[*nodetest.House]string{ana: "2 ", others[0]: "rye "} {
@@ -191,16 +192,16 @@ func TestSettledDraftIsVotedOnAsTheEditorShowsIt(t *testing.T) {
 	street.Meet(ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
 	shown := openEditor(t, ana, draft).Text()
-	ana.Refuses(wish.OpenProposal{Draft: draft.String()}, "draft/apart")
+	ana.Refuses(decide.OpenProposal{Draft: draft.String()}, "draft/apart")
 	version, err := ana.Writing.Settle(t.Context(), draft, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	id := ana.Does(wish.OpenProposal{Draft: draft.String()})
+	id := ana.Does(decide.OpenProposal{Draft: draft.String()})
 	nodetest.AwaitSame(ana, others[0])
 	p, _ := others[0].See().State.Proposals.Proposals.Get(id)
-	voted := nodetest.Ask(others[0], func(v *desk.View) string {
-		text, _ := desk.TextOf(v.Coop, p)
+	voted := nodetest.Ask(others[0], func(v *view.View) string {
+		text, _ := view.TextOf(v.Coop, p)
 		return text
 	})
 	if voted != shown || !slices.Equal(p.Version, version) {

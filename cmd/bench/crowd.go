@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 // crowd measures 64 newcomers who connect to one node at the same time. They do not learn each other's addresses.
@@ -26,7 +26,7 @@ func (b *bench) crowd() {
 	began := time.Now()
 	writers(n, func(i int) {
 		peers[i+1].online()
-		peers[i+1].await(func(v desk.View) bool { return v.Me.ID != (record.ID{}) && v.State.Listings.Len() == held })
+		peers[i+1].await(func(v view.View) bool { return v.Me.ID != (record.ID{}) && v.State.Listings.Len() == held })
 	})
 	b.print("crowd: all have joined", n, "s", []float64{seconds(began)}, nil)
 	awaitSame(peers)
@@ -47,12 +47,12 @@ func (b *bench) terms() {
 		began := time.Now()
 		b.decide(peers, fmt.Sprint("tellers:Ana,Bo ", 1+i%2))
 		for _, p := range peers {
-			p.await(func(v desk.View) bool { return len(v.State.Epochs) == i+3 })
+			p.await(func(v view.View) bool { return len(v.State.Epochs) == i+3 })
 		}
 		took = append(took, millis(began))
 	}
 	b.print("change of tellers, the last against the first", n, "ms", took[n-n/4:], took[:n/4])
-	peers[0].does(wish.AddListing{Listing: draft(0)})
+	peers[0].does(market.AddListing{Listing: draft(0)})
 	closeAll(peers)
 	b.starts("start after changes of tellers", n, peers[0].dir)
 }

@@ -14,7 +14,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/internal/sim/flood"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -116,7 +116,7 @@ func visit(ctx context.Context, dir string) (out grown) {
 	b, client := &bench{ctx: ctx}, api.Direct(api.New(p.node, words.English, api.Process{}))
 	out.Status = timeQuery(b, client, api.StatusRoute, api.StatusRequest{}, func() {
 		began := time.Now()
-		p.does(wish.Pay{Who: member.Treasury, Amount: "0.01"})
+		p.does(payments.Pay{Who: member.Treasury, Amount: "0.01"})
 		out.Append = append(out.Append, millis(began))
 	})
 	out.Page = timeQuery(b, client, api.ListingsRoute, api.ListingsRequest{}, func() {})

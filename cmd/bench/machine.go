@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 // disk holds the simulated delay and the fsync counter for all stores in this process.
@@ -96,7 +96,7 @@ func rest(dir, code, long string) (out idled) {
 	p := joiner(dir, code, "Bo")
 	defer p.close()
 	p.online()
-	p.await(func(v desk.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
+	p.await(func(v view.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
 	time.Sleep(d / 4) // let the traffic caused by joining settle
 	written := func() float64 { return counter("/proc/self/io", "\nwrite_bytes:") }
 	wrote := written()

@@ -30,8 +30,11 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/usage"
 	"coop/internal/sim/flood"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -246,7 +249,7 @@ func seconds(since time.Time) float64 { return time.Since(since).Seconds() }
 func millis(since time.Time) float64  { return 1000 * seconds(since) }
 
 // draft returns a listing whose record is about 400 bytes long.
-func draft(i int) wish.Listing {
+func draft(i int) market.Listing {
 	kind := "offer"
 	title := fmt.Sprintf("Brown bread number %d", i)
 	category := "Bakery"
@@ -254,7 +257,7 @@ func draft(i int) wish.Listing {
 	place := "House 3"
 	text := "Sourdough of wheat and rye, baked on Fridays in the oven of the house. " +
 		"Tell me until Thursday how many you want, and fetch them from the kitchen."
-	return wish.Listing{Kind: &kind, Title: &title, Category: &category, Text: &text, Price: &price, Place: &place}
+	return market.Listing{Kind: &kind, Title: &title, Category: &category, Text: &text, Price: &price, Place: &place}
 }
 
 // write creates count listings, one command each, with the given number of concurrent writers. It returns the first
@@ -265,7 +268,7 @@ func write(p *peer, count, writers int) (took []float64) {
 		all.Go(func() {
 			for i := w; i < count; i += writers {
 				began := time.Now()
-				p.does(wish.AddListing{Listing: draft(i)})
+				p.does(market.AddListing{Listing: draft(i)})
 				if w == 0 {
 					took = append(took, millis(began))
 				}
@@ -334,8 +337,8 @@ func (b *bench) proposals() {
 	defer a.close()
 	began := time.Now()
 	for i := range n {
-		id := a.does(wish.OpenProposal{Title: fmt.Sprint("Proposal ", i), Text: "Shall we buy flour together?"})
-		a.does(wish.Vote{Proposal: id.String(), Option: "yes", Reason: "It is cheaper"})
+		id := a.does(decide.OpenProposal{Title: fmt.Sprint("Proposal ", i), Text: "Shall we buy flour together?"})
+		a.does(decide.Vote{Proposal: id.String(), Option: "yes", Reason: "It is cheaper"})
 	}
 	b.print("proposal and vote", n, "ms", []float64{millis(began) / float64(n)}, nil)
 	b.newcomers("W1 proposals", n, a, 0)
@@ -379,9 +382,9 @@ func spreads(peers []*peer, n int) (took, raw []float64) {
 // spread writes a listing on the first peer and returns the milliseconds until all other peers show it.
 func spread(peers []*peer, i int) float64 {
 	began := time.Now()
-	id := peers[0].does(wish.AddListing{Listing: draft(i)})
+	id := peers[0].does(market.AddListing{Listing: draft(i)})
 	for _, p := range peers[1:] {
-		p.await(func(v desk.View) bool { return v.State.Listings.Has(id) })
+		p.await(func(v view.View) bool { return v.State.Listings.Has(id) })
 	}
 	return millis(began)
 }
@@ -397,7 +400,7 @@ func (b *bench) burst() {
 		by := func(writers int) float64 {
 			had, began := peers[1].view().State.Listings.Len(), time.Now()
 			write(peers[0], n, writers)
-			peers[1].await(func(v desk.View) bool { return v.State.Listings.Len() == had+n })
+			peers[1].await(func(v view.View) bool { return v.State.Listings.Len() == had+n })
 			return seconds(began)
 		}
 		few, raw = append(few, by(4)), append(raw, peers[0].rawCatchUp(b.home(), n))
@@ -448,9 +451,9 @@ func (b *bench) fill(p *peer, n int) {
 // drafts is a command that creates the listings numbered from to to-1.
 type drafts struct{ from, to int }
 
-func (d drafts) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+func (d drafts) Records(a *command.Author) (all []command.Unsigned, err error) {
 	for i := d.from; i < d.to; i++ {
-		one, err := wish.AddListing{Listing: draft(i)}.Records(a)
+		one, err := market.AddListing{Listing: draft(i)}.Records(a)
 		if err != nil {
 			return nil, err
 		}
@@ -499,7 +502,7 @@ func (b *bench) fanOut() {
 		began := time.Now()
 		write(peers[0], n, 4)
 		for _, p := range peers[1:] {
-			p.await(func(v desk.View) bool { return v.State.Listings.Len() == b.held+3*n })
+			p.await(func(v view.View) bool { return v.State.Listings.Len() == b.held+3*n })
 		}
 		burst = append(burst, seconds(began))
 		closeAll(peers)
@@ -523,8 +526,8 @@ func (b *bench) committed() {
 	defer end()
 	took, raw := peers[0].inTurns(n, func(i int) float64 {
 		began := time.Now()
-		id := peers[i%tellers].does(wish.OpenProposal{Title: fmt.Sprint("Proposal ", i)})
-		peers[0].await(func(v desk.View) bool { _, ok := v.State.Committed.Proposals.Proposals.Get(id); return ok })
+		id := peers[i%tellers].does(decide.OpenProposal{Title: fmt.Sprint("Proposal ", i)})
+		peers[0].await(func(v view.View) bool { _, ok := v.State.Committed.Proposals.Proposals.Get(id); return ok })
 		return millis(began)
 	}, hop)
 	b.print("act to minuted p50, 4 tellers", n, "ms", took, []float64{5 * median(raw)}) // five hops
@@ -566,24 +569,24 @@ func (b *bench) list(client *api.Client, search string) float64 {
 func (b *bench) answers() {
 	proposals := b.size(1000)
 	listings := b.size(10000)
-	payments := b.size(100000)
+	list := b.size(100000)
 	a := b.found()
 	defer a.close()
-	limit := a.does(wish.OpenProposal{Title: "Credit", Effects: []string{"credit-limit:Ana,100000 hour"}})
-	a.does(wish.Vote{Proposal: limit.String(), Option: "yes"})
+	limit := a.does(decide.OpenProposal{Title: "Credit", Effects: []string{"credit-limit:Ana,100000 hour"}})
+	a.does(decide.Vote{Proposal: limit.String(), Option: "yes"})
 	b.fill(a, listings)
-	writers(payments, func(int) { a.does(wish.Pay{Who: "treasury", Amount: "0.01"}) })
-	writers(proposals, func(i int) { a.does(wish.OpenProposal{Title: fmt.Sprint("Proposal ", i)}) })
+	writers(list, func(int) { a.does(payments.Pay{Who: "treasury", Amount: "0.01"}) })
+	writers(proposals, func(i int) { a.does(decide.OpenProposal{Title: fmt.Sprint("Proposal ", i)}) })
 	client := api.Direct(api.New(a.node, words.English, api.Process{}))
-	answers(b, client, "status", payments, api.StatusRoute, api.StatusRequest{})
+	answers(b, client, "status", list, api.StatusRoute, api.StatusRequest{})
 	answers(b, client, "proposals", proposals, api.ProposalsRoute, api.ProposalsRequest{})
 	answers(b, client, "listings", listings, api.ListingsRoute, api.ListingsRequest{})
-	answers(b, client, "payments", payments, api.PaymentsRoute, api.PaymentsRequest{})
-	b.print("answer status after a record", payments, "ms",
+	answers(b, client, "payments", list, api.PaymentsRoute, api.PaymentsRequest{})
+	b.print("answer status after a record", list, "ms",
 		timeQuery(b, client, api.StatusRoute, api.StatusRequest{}, func() {
-			a.does(wish.Pay{Who: "treasury", Amount: "0.01"})
+			a.does(payments.Pay{Who: "treasury", Amount: "0.01"})
 		}), nil)
-	b.window(a, payments)
+	b.window(a, list)
 }
 
 // writers calls do count times, concurrently enough that many writes share each fsync.
@@ -676,7 +679,7 @@ func joinAndTell(ctx context.Context, dir, code, name, count string) error {
 	began, most := time.Now(), watchOwnMemory()
 	p.online()
 	var out caughtUp
-	p.await(func(v desk.View) bool {
+	p.await(func(v view.View) bool {
 		if out.First == 0 && v.State != nil && v.State.Records > 1 {
 			out.First = seconds(began)
 		}

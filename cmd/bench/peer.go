@@ -10,11 +10,12 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/keys"
+	"coop/node/service/decide"
 	"coop/node/start"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/sync/p2p"
 )
 
@@ -143,14 +144,14 @@ func closeAll(peers []*peer) {
 }
 
 // view returns a copy of the node's read view. Callers must not use the parts that the event loop owns.
-func (p *peer) view() (view desk.View) {
-	check(p.node.Read(context.Background(), func(v *desk.View) { view = *v }))
-	view.Coop, view.Load = nil, nil
-	return view
+func (p *peer) view() (limited view.View) {
+	check(p.node.Read(context.Background(), func(v *view.View) { limited = *v }))
+	limited.Coop, limited.Load = nil, nil
+	return limited
 }
 
 // does runs a command on the peer and returns the ID of the resulting record.
-func (p *peer) does(cmd wish.Command) record.ID {
+func (p *peer) does(cmd command.Command) record.ID {
 	ids, err := p.node.Do(context.Background(), cmd)
 	check(err)
 	return ids[len(ids)-1]
@@ -160,7 +161,7 @@ func (p *peer) does(cmd wish.Command) record.ID {
 const maxWait = 2 * time.Minute
 
 // await blocks until the peer's read view satisfies wanted. It exits the program after maxWait.
-func (p *peer) await(wanted func(desk.View) bool) {
+func (p *peer) await(wanted func(view.View) bool) {
 	over := time.After(maxWait)
 	for tick := time.NewTicker(10 * time.Millisecond); !wanted(p.view()); {
 		select {
@@ -176,7 +177,7 @@ func (p *peer) await(wanted func(desk.View) bool) {
 func awaitSame(peers []*peer) {
 	want := func() [32]byte { return peers[0].view().State.Frontier }
 	for _, p := range peers[1:] {
-		p.await(func(v desk.View) bool { return v.State != nil && v.State.Frontier == want() })
+		p.await(func(v view.View) bool { return v.State != nil && v.State.Frontier == want() })
 	}
 }
 
@@ -186,7 +187,7 @@ func (b *bench) group(n int) []*peer {
 	for i := 1; i < n; i++ {
 		p := joiner(b.home(), peers[0].invite(), fmt.Sprint("Bo ", i))
 		p.online()
-		p.await(func(v desk.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
+		p.await(func(v view.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
 		for _, q := range peers[1:] {
 			check(p.net.Connect(b.ctx, q.net.Addrs()[0]))
 		}
@@ -194,7 +195,7 @@ func (b *bench) group(n int) []*peer {
 	}
 	awaitSame(peers)
 	for _, p := range peers {
-		p.await(func(v desk.View) bool {
+		p.await(func(v view.View) bool {
 			live := 0
 			for _, q := range v.Peers {
 				if q.Live {
@@ -209,10 +210,10 @@ func (b *bench) group(n int) []*peer {
 
 // decide has the first member propose an effect, and the members vote yes until it passes.
 func (b *bench) decide(members []*peer, effect string) {
-	id := members[0].does(wish.OpenProposal{Title: "Go on", Effects: []string{effect}})
+	id := members[0].does(decide.OpenProposal{Title: "Go on", Effects: []string{effect}})
 	for _, p := range members {
-		p.await(func(v desk.View) bool { return v.State.Proposals.Proposals.Has(id) })
-		if _, err := p.node.Do(b.ctx, wish.Vote{Proposal: id.String(), Option: "yes"}); err != nil {
+		p.await(func(v view.View) bool { return v.State.Proposals.Proposals.Has(id) })
+		if _, err := p.node.Do(b.ctx, decide.Vote{Proposal: id.String(), Option: "yes"}); err != nil {
 			break // already passed
 		}
 	}
@@ -224,14 +225,14 @@ func (b *bench) seat(peers []*peer) {
 	for i := range peers[1:] {
 		name := fmt.Sprint("Bo ", i+1)
 		b.decide(peers[:i+1], "members:"+name)
-		peers[0].await(func(v desk.View) bool {
-			m, err := desk.FindMember(v.State, name)
+		peers[0].await(func(v view.View) bool {
+			m, err := view.FindMember(v.State, name)
 			return err == nil && m.Status == member.StatusMember
 		})
 		tellers += "," + name
 	}
 	b.decide(peers, tellers)
 	for _, p := range peers {
-		p.await(func(v desk.View) bool { return len(v.State.Committed.People.Tellers) == len(peers) })
+		p.await(func(v view.View) bool { return len(v.State.Committed.People.Tellers) == len(peers) })
 	}
 }

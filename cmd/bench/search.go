@@ -4,7 +4,7 @@ import (
 	"runtime"
 	"time"
 
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -30,7 +30,7 @@ func (b *bench) search() {
 	var took []float64
 	for range 20 {
 		began := time.Now()
-		check(a.node.Read(b.ctx, func(v *desk.View) {
+		check(a.node.Read(b.ctx, func(v *view.View) {
 			_, err := api.NewPresenter(v,
 				words.Speaker{Language: words.English}).Storefront(api.StorefrontRequest{ListingsRequest: rare})
 			check(err)

@@ -15,8 +15,8 @@ import (
 	coopstate "coop/crdt/coop"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -57,7 +57,7 @@ func TestAnythingIsShown(t *testing.T) {
 	}
 	for i := 0; i < len(records); i += 12 {
 		id := records[i]
-		if nodetest.Ask(ana, func(v *desk.View) bool { _, held := v.Coop.History().Find(id); return held }) {
+		if nodetest.Ask(ana, func(v *view.View) bool { _, held := v.Coop.History().Find(id); return held }) {
 			reads = append(reads, []string{"log", "show", id.String()}) // the other IDs are members
 		}
 	}
@@ -134,7 +134,7 @@ func runBothFormats(t *testing.T, home string, args []string) {
 func TestPagedListsAreShownWhole(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	var all wish.BringListings
+	var all market.BringListings
 	for i := range 2*api.PageMost + 1 {
 		all.Listings = append(all.Listings, offerCommand(fmt.Sprint("Bread ", i)).Listing)
 	}

@@ -18,8 +18,8 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -31,8 +31,8 @@ var afterAct func(*coop.Acts, *record.Record)
 
 //go:linkname taskSources coop/node/desk.taskSources
 var taskSources []struct {
-	_    desk.TaskKind
-	find func(*desk.View) desk.TaskList
+	_    view.TaskKind
+	find func(*view.View) view.TaskList
 }
 
 //go:linkname subjects coop/node/desk.subjects
@@ -50,7 +50,7 @@ func init() {
 	case "news": // in everything that asks all subjects, such as the notifications
 		subjects = append(subjects, nil)
 	case "tasks": // in one source of tasks
-		taskSources[0].find = func(*desk.View) desk.TaskList { panic("planted") }
+		taskSources[0].find = func(*view.View) view.TaskList { panic("planted") }
 	}
 }
 

@@ -15,8 +15,8 @@ import (
 
 	"coop/internal/lab/coopbin"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -52,9 +52,9 @@ func (h testDir) connectNodes(home string, others ...string) {
 // writeBoth writes document edits and ordered operations until it is stopped or the node has gone.
 func (k *ackedIDs) writeBoth(c *api.Client, whom string, enough context.Context) {
 	for i := 0; enough.Err() == nil; i++ {
-		var wanted wish.Command = offerCommand("Bread")
+		var wanted command.Command = offerCommand("Bread")
 		if i%2 == 1 {
-			wanted = wish.Request{Who: whom, Amount: "1"}
+			wanted = payments.Request{Who: whom, Amount: "1"}
 		}
 		made, err := c.Do(context.Background(), wanted)
 		if err != nil {
@@ -224,7 +224,7 @@ func testOutdatedProgram(t *testing.T, program string) {
 	paid := newer.mustRun("Ana", "pay", "Bo", "1", "--quiet")
 	h.waitUntil("Bo holds the payment", func() bool { return h.status("Bo").Records == h.status("Ana").Records })
 	refused("has upgraded to version 9", "listing", "add", "--offer", "--title", "Eggs")
-	if s := h.status("Bo"); !messageContains(s.Broken, "install the latest version") || len(s.TasksOf(desk.TaskConfirm)) > 0 || s.Trouble > 0 {
+	if s := h.status("Bo"); !messageContains(s.Broken, "install the latest version") || len(s.TasksOf(payments.TaskConfirm)) > 0 || s.Trouble > 0 {
 		t.Errorf("the older program says %+v", s)
 	}
 	h.mustRun("Bo", "down")

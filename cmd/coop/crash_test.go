@@ -26,11 +26,13 @@ import (
 	"coop/internal/lab/machine"
 	"coop/internal/lab/tier"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	begin "coop/node/start"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -233,7 +235,7 @@ func (k *ackedIDs) write(c *api.Client, worker int) {
 		var err error
 		switch {
 		case i%4 == 1:
-			made, err = c.Do(ctx, wish.Comment{About: about.String(), Text: "Still warm"})
+			made, err = c.Do(ctx, market.Comment{About: about.String(), Text: "Still warm"})
 		case i%8 == 6:
 			var invite api.InviteResponse
 			invite, err = api.Call(ctx, c, api.InviteRoute, api.InviteRequest{Uses: 1})
@@ -266,9 +268,9 @@ func (h testDir) awaitAcknowledged(k *ackedIDs, n int) {
 }
 
 // offerCommand returns the command that posts an offer.
-func offerCommand(title string) wish.AddListing {
+func offerCommand(title string) market.AddListing {
 	kind := string(listing.Offer)
-	return wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}}
+	return market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}}
 }
 
 const (
@@ -315,7 +317,7 @@ func (h testDir) testPaidOnce() {
 	paid, again := 0, 0
 	pay := func() error {
 		ctx := api.WithOnce(context.Background(), fmt.Sprintf("pay %d", paid))
-		_, err := h.client("a").Do(ctx, wish.Pay{Who: "treasury", Amount: "0.01"})
+		_, err := h.client("a").Do(ctx, payments.Pay{Who: "treasury", Amount: "0.01"})
 		return err
 	}
 	for round := range killRounds {
@@ -611,14 +613,14 @@ func (h testDir) testClockJumps() {
 		}
 		// Nothing with a deadline is signed while the clock is implausible.
 		doubted := at != 2026
-		_, err = n.Do(h.t.Context(), wish.OpenProposal{Title: fmt.Sprint("In ", at), Text: "Shall we?"})
+		_, err = n.Do(h.t.Context(), decide.OpenProposal{Title: fmt.Sprint("In ", at), Text: "Shall we?"})
 		if refused := err != nil && strings.HasPrefix(reason.Of(err).Code, "clock/"); err != nil && !refused || refused != doubted {
 			h.t.Errorf("a proposal in %d: %v", at, err)
 		}
-		if _, err := n.Do(h.t.Context(), wish.Comment{About: ids[0].String(), Text: "Yes"}); err != nil {
+		if _, err := n.Do(h.t.Context(), market.Comment{About: ids[0].String(), Text: "Yes"}); err != nil {
 			h.t.Errorf("a comment in %d: %v", at, err)
 		}
-		err = n.Read(h.t.Context(), func(v *desk.View) {
+		err = n.Read(h.t.Context(), func(v *view.View) {
 			for _, p := range v.State.Problems().All() {
 				h.t.Errorf("in %d %s has no effect: %s", at, p.Kind, p.Reason)
 			}

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -43,7 +43,7 @@ func TestKilledDelegatesPayOnce(t *testing.T) {
 		var paying sync.WaitGroup
 		paying.Go(func() {
 			for i := 0; i < 30 && (i < 2 || enough.Err() == nil); i++ {
-				if _, err := h.client("Valley/bo").Do(t.Context(), wish.Pay{Who: payees[i%2], Amount: "0.01"}); err != nil {
+				if _, err := h.client("Valley/bo").Do(t.Context(), payments.Pay{Who: payees[i%2], Amount: "0.01"}); err != nil {
 					t.Error(err)
 				}
 				paid += 1 - i%2

@@ -19,8 +19,11 @@ import (
 	"coop/internal/lab/machine"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // TestOtherProgramsParsePipedTables checks that other programs, such as hledger, can parse piped tables whatever
@@ -39,9 +42,9 @@ func TestOtherProgramsParsePipedTables(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	for _, note := range notes {
 		offer := "offer"
-		for _, cmd := range []wish.Command{
-			wish.Pay{Who: "treasury", Amount: "1 euro", Note: note},
-			wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &note}},
+		for _, cmd := range []command.Command{
+			payments.Pay{Who: "treasury", Amount: "1 euro", Note: note},
+			market.AddListing{Listing: market.Listing{Kind: &offer, Title: &note}},
 		} {
 			if _, err := ana.Do(t.Context(), cmd); err != nil {
 				t.Fatal(err)
@@ -117,8 +120,8 @@ func TestHledgerComputesSameBalances(t *testing.T) {
 	}
 	bo := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("admitted", func(v *desk.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
-	do := func(h *nodetest.House, cmd wish.Command) string {
+	bo.Await("admitted", func(v *view.View) bool { return v.Joined && v.Me.ID != (record.ID{}) })
+	do := func(h *nodetest.House, cmd command.Command) string {
 		t.Helper()
 		ids, err := h.Do(t.Context(), cmd)
 		if err != nil {
@@ -127,21 +130,21 @@ func TestHledgerComputesSameBalances(t *testing.T) {
 		nodetest.AwaitSame(ana, bo)
 		return ids[len(ids)-1].String()
 	}
-	pay := func(who, amount string) string { return do(ana, wish.Pay{Who: who, Amount: amount}) }
-	ask := func(amount string) string { return do(bo, wish.Request{Who: "Ana", Amount: amount}) }
+	pay := func(who, amount string) string { return do(ana, payments.Pay{Who: who, Amount: amount}) }
+	ask := func(amount string) string { return do(bo, payments.Request{Who: "Ana", Amount: amount}) }
 	taken := pay("Bo", "8 euro")
-	do(bo, wish.Accept{Payment: taken})
-	do(bo, wish.Reverse{Payment: taken, Amount: "1.50 euro"})
-	do(ana, wish.Accept{Payment: ask("2 hour")})
-	do(ana, wish.Decline{Payment: ask("16 euro")})
+	do(bo, payments.Accept{Payment: taken})
+	do(bo, payments.Reverse{Payment: taken, Amount: "1.50 euro"})
+	do(ana, payments.Accept{Payment: ask("2 hour")})
+	do(ana, payments.Decline{Payment: ask("16 euro")})
 	ask("4 euro")
-	do(bo, wish.Decline{Payment: pay("Bo", "32 hour")})
-	do(ana, wish.Cancel{Payment: pay("Bo", "0.25 euro")})
+	do(bo, payments.Decline{Payment: pay("Bo", "32 hour")})
+	do(ana, payments.Cancel{Payment: pay("Bo", "0.25 euro")})
 	pay("Bo", "0.50 euro")
 	pay("treasury", "16 euro")
-	mill := do(ana, wish.OpenProposal{Title: "Mill", Effects: []string{"budget:Bo,6 euro,mill,2,30"}})
-	do(ana, wish.Vote{Proposal: mill, Option: "yes"})
-	do(ana, wish.PayInstalment{Proposal: mill})
+	mill := do(ana, decide.OpenProposal{Title: "Mill", Effects: []string{"budget:Bo,6 euro,mill,2,30"}})
+	do(ana, decide.Vote{Proposal: mill, Option: "yes"})
+	do(ana, payments.PayInstalment{Proposal: mill})
 
 	home := filepath.Dir(ana.DataDir.StoreDir())
 	ana.Close()
@@ -205,7 +208,7 @@ func hledger(t *testing.T, ledger string) (notes []string, balances string) {
 // TestBooksUseTheLocalDay checks the day in piped tables and in hledger's books, with a unit that hledger must quote.
 func TestBooksUseTheLocalDay(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "kg-rice")
-	ana.Does(wish.Pay{Who: "treasury", Amount: "1 kg-rice", Note: "dues"})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "1 kg-rice", Note: "dues"})
 	home := filepath.Dir(ana.DataDir.StoreDir())
 	ana.Close()
 	ledger := pipedOutput(t, home, "ledger")

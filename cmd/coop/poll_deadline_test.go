@@ -10,16 +10,16 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // TestMissedQuorumShowsShortfall checks that a poll that missed its quorum shows how many votes were missing.
 func TestMissedQuorumShowsShortfall(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	id := ana.Does(wish.OpenProposal{Title: "Soup", Days: 1})
+	id := ana.Does(decide.OpenProposal{Title: "Soup", Days: 1})
 	ana.Sleep(25 * time.Hour)
-	ana.Await("the poll is closed", func(v *desk.View) bool {
+	ana.Await("the poll is closed", func(v *view.View) bool {
 		p, _ := v.State.Proposals.Proposals.Get(id)
 		return p.Status == proposal.StatusRejected
 	})

@@ -13,8 +13,8 @@ import (
 	coop "coop/cmd/coop"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // TestVerifyShowsStagesAndLots checks that the output of "coop verify" is enough to recompute the seed, and that a
@@ -22,13 +22,13 @@ import (
 func TestVerifyShowsStagesAndLots(t *testing.T) {
 	tier.Long(t)
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
-	id := ana.Does(wish.OpenProposal{Title: "Paint", Type: "elect", Options: []wish.PollOption{{Text: "Red"}, {Text: "Blue"}}})
+	id := ana.Does(decide.OpenProposal{Title: "Paint", Type: "elect", Options: []decide.PollOption{{Text: "Red"}, {Text: "Blue"}}})
 	ana.Votes(id, "Red")
 	rest[0].Votes(id, "Blue")
 	nodetest.AwaitSame(ana, rest[0])
 	rest[0].Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	ana.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+	ana.Await("the result", func(v *view.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	home, dir := filepath.Dir(ana.DataDir.StoreDir()), t.TempDir()
 	ana.Close()
 	run := func(args ...string) string {

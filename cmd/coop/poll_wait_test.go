@@ -8,12 +8,12 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
 )
 
 func TestSoleTellerIsWarnedOfClosingEarly(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true, "Bo")
-	id := ana.Does(wish.OpenProposal{Title: "Soup", Days: 1}).String()
+	id := ana.Does(decide.OpenProposal{Title: "Soup", Days: 1}).String()
 	street.Part(ana)
 	home := filepath.Dir(ana.DataDir.StoreDir())
 	later := ana.Now().Add(25 * time.Hour)

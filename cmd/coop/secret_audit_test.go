@@ -13,8 +13,8 @@ import (
 	"coop/internal/lab/belenios"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // TestSecretPollCanBeRecounted recounts a poll in which one member changes their vote, and an absent trustee has a
@@ -24,24 +24,24 @@ func TestSecretPollCanBeRecounted(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all := append([]*nodetest.House{ana}, rest...)
 	await := func(what string, done func(*proposal.State) bool) {
-		ana.Await(what, func(v *desk.View) bool { return done(v.State.Committed.Proposals) })
+		ana.Await(what, func(v *view.View) bool { return done(v.State.Committed.Proposals) })
 		nodetest.AwaitSame(all...)
 	}
-	public := ana.Does(wish.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Ana,Bo,Ed", "bylaw:proxy-max=1"}})
+	public := ana.Does(decide.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Ana,Bo,Ed", "bylaw:proxy-max=1"}})
 	for _, h := range all[:4] {
 		h.Votes(public, "yes")
 	}
 	await("the keys", func(s *proposal.State) bool { return s.ReadyKeys() == proposal.StockedKeys })
 	openSecret := func(title string) string {
-		id := ana.Does(wish.OpenProposal{Title: title, Secret: true})
+		id := ana.Does(decide.OpenProposal{Title: title, Secret: true})
 		nodetest.AwaitSame(all...)
-		rest[0].Does(wish.SupportProposal{Proposal: id.String()})
+		rest[0].Does(decide.SupportProposal{Proposal: id.String()})
 		await("voting", func(s *proposal.State) bool { return s.CheckSecretVoting(id) == nil })
 		return id.String()
 	}
 	id := openSecret("Buy a van")
 	vote := func(h *nodetest.House, option string) (code string) {
-		cast := h.Does(wish.Vote{Proposal: id, Option: option})
+		cast := h.Does(decide.Vote{Proposal: id, Option: option})
 		b, _ := h.See().State.Proposals.SealedBallots.Get(cast)
 		return b.TrackingCode()
 	}
@@ -49,18 +49,18 @@ func TestSecretPollCanBeRecounted(t *testing.T) {
 	codes := map[string]string{
 		"Ana": vote(ana, "yes"), "Bo": vote(all[1], "yes"), "Cy": vote(all[2], "no"), "Di": vote(all[3], "yes"),
 	}
-	all[4].Does(wish.SetProxy{Holder: "Cy", Proposal: id})
+	all[4].Does(decide.SetProxy{Holder: "Cy", Proposal: id})
 	nodetest.AwaitSame(all...)
 	street.Part(all[4])
 	all = all[:4]
-	byProxy := all[2].Does(wish.VoteByProxy{Proposal: id, Grantor: "Ed", Choices: []string{"yes"}})
+	byProxy := all[2].Does(decide.VoteByProxy{Proposal: id, Grantor: "Ed", Choices: []string{"yes"}})
 	b, _ := all[2].See().State.Proposals.SealedBallots.Get(byProxy)
 	codes["Ed"] = b.TrackingCode()
 	nodetest.AwaitSame(all...)
 	for _, h := range all {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	ana.Await("the wait for Ed", func(v *desk.View) bool { return len(v.TellerHeard.Began) > 0 })
+	ana.Await("the wait for Ed", func(v *view.View) bool { return len(v.TellerHeard.Began) > 0 })
 	for _, h := range all {
 		h.Sleep(7 * 24 * time.Hour)
 	}

@@ -11,8 +11,8 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // TestSecretVotingWorksWithoutNode has Ana, the only teller, use the CLI while her node is not running.
@@ -21,11 +21,11 @@ func TestSecretVotingWorksWithoutNode(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all, home := append([]*nodetest.House{ana}, rest...), filepath.Dir(ana.DataDir.StoreDir())
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy", "bylaw:proxy-max=1", "bylaw:secret-people=1"}, all...)
-	ana.Await("the keys", func(v *desk.View) bool { return v.State.Proposals.ReadyKeys() == proposal.StockedKeys })
-	poll := rest[0].Does(wish.OpenProposal{
-		Title: "Paint", Type: "score", Top: 3, Secret: true, Options: []wish.PollOption{{Text: "Red"}, {Text: "Sky blue"}},
+	ana.Await("the keys", func(v *view.View) bool { return v.State.Proposals.ReadyKeys() == proposal.StockedKeys })
+	poll := rest[0].Does(decide.OpenProposal{
+		Title: "Paint", Type: "score", Top: 3, Secret: true, Options: []decide.PollOption{{Text: "Red"}, {Text: "Sky blue"}},
 	})
-	rest[3].Does(wish.SetProxy{Holder: "Ana"})
+	rest[3].Does(decide.SetProxy{Holder: "Ana"})
 	nodetest.AwaitSame(all...)
 	ana.Close()
 	run := func(input, command string, wanted ...string) string {
@@ -69,13 +69,13 @@ func TestSecretVotingWorksWithoutNode(t *testing.T) {
 	street.Meet(all...)
 	nodetest.AwaitSame(all...)
 	for _, h := range rest[:3] {
-		h.Does(wish.Vote{Proposal: poll.String(), Option: "Red=2"})
+		h.Does(decide.Vote{Proposal: poll.String(), Option: "Red=2"})
 	}
 	nodetest.AwaitSame(all...)
 	for _, h := range all {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	ana.Await("the result", func(v *desk.View) bool { return !v.State.Committed.Proposals.Undecided.Has(poll) })
+	ana.Await("the result", func(v *view.View) bool { return !v.State.Committed.Proposals.Undecided.Has(poll) })
 	ana.Close()
 	run("", "proposal show ID", "12  #1 Red (score 2: 3, score 3: 2, winner)", " 3  #2 Sky blue", "This vote was counted")
 }

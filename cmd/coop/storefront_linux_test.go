@@ -27,8 +27,11 @@ import (
 	"coop/crdt/rules/sale"
 	"coop/internal/lab/target"
 	"coop/internal/lab/tier"
+	"coop/node/command"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/sales"
 	"coop/sync/p2p"
 	"coop/ui/api"
 )
@@ -52,18 +55,18 @@ func startShop(t testing.TB) hostedShop {
 	return s
 }
 
-func (s hostedShop) do(cmd wish.Command) string {
+func (s hostedShop) do(cmd command.Command) string {
 	return orPanic(s.client.Do(s.t.Context(), cmd)).ID.String()
 }
 
 func (s hostedShop) decide(effect string) string {
-	id := s.do(wish.OpenProposal{Title: "Open a shop", Text: "For the neighbours", Effects: []string{effect}})
-	s.do(wish.Vote{Proposal: id, Option: "yes"})
+	id := s.do(decide.OpenProposal{Title: "Open a shop", Text: "For the neighbours", Effects: []string{effect}})
+	s.do(decide.Vote{Proposal: id, Option: "yes"})
 	return id
 }
 
 func (s hostedShop) offer(title, category string, photos ...string) string {
-	return s.do(wish.AddListing{Listing: wish.Listing{
+	return s.do(market.AddListing{Listing: market.Listing{
 		Kind: new("offer"), Title: &title, Category: &category, Price: new("2 hour"), Photos: &photos,
 		Text: new(strings.Repeat(title+" is made **by hand** every morning. ", 8)),
 	}})
@@ -120,7 +123,7 @@ func TestHostedStorefrontServesOnlyTheShop(t *testing.T) {
 	photo := orPanic(api.Call(t.Context(), s.client, api.AddPhotoRoute, api.AddPhotoRequest{Picture: picture.Bytes()}))
 	bread, decision := s.offer("Bread", "bakery", photo.Name), s.decide("storefront:about=yes,bylaws=yes,totals=yes")
 	s.offer("Unpublished", "bakery")
-	s.do(wish.PublishListings{Listings: []string{bread}})
+	s.do(sales.PublishListings{Listings: []string{bread}})
 	s.decide("storefront:decision=" + decision)
 	s.await("/feed.atom", "For the neighbours")
 	s.await("/about.html", "Minimum turnout")
@@ -150,7 +153,7 @@ func TestHostedStorefrontServesOnlyTheShop(t *testing.T) {
 	if response.Body.Close(); response.StatusCode != http.StatusServiceUnavailable {
 		t.Errorf("no seller fetches from this node, but an order has the status %d", response.StatusCode)
 	}
-	s.do(wish.PublishListings{Listings: []string{bread}, Private: true})
+	s.do(sales.PublishListings{Listings: []string{bread}, Private: true})
 	s.await("/", "Nothing is for sale")
 }
 
@@ -163,7 +166,7 @@ func startLargeShop(b *testing.B) (s hostedShop, paths []string) {
 		ids = append(ids, s.offer(fmt.Sprint("Product ", i), fmt.Sprint("aisle ", i%20)))
 	}
 	for some := range slices.Chunk(ids, sale.MaxPublished) {
-		s.do(wish.PublishListings{Listings: some})
+		s.do(sales.PublishListings{Listings: some})
 	}
 	s.await("/sitemap.xml", "page-42-index")
 	for _, p := range orPanic(api.Call(b.Context(), s.client, api.PublicSiteRoute, api.Nothing{})).Products {
@@ -202,7 +205,7 @@ func BenchmarkTargetStorefrontServe(b *testing.B) {
 	device := joinLightly(b, invite, 0, invite.Addrs[quic])
 	publish := func(limit time.Duration) time.Duration {
 		began := time.Now()
-		s.do(wish.PublishListings{Listings: []string{s.offer("Eggs", "farm")}})
+		s.do(sales.PublishListings{Listings: []string{s.offer("Eggs", "farm")}})
 		want := orPanic(api.Call(b.Context(), s.client, api.StatusRoute, api.StatusRequest{})).Records
 		if _, ok := timeUntil(limit, func() bool { return device.holds(want) }); !ok {
 			b.Error("the member has not caught up")

@@ -25,9 +25,11 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/parsetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -94,8 +96,8 @@ func TestEveryFlagHasAKind(t *testing.T) {
 }
 
 // effectOf reads "effect KIND FIELD=VALUE...".
-func effectOf(args []string) wish.Change {
-	change := wish.Change{Kind: args[1], Fields: wish.Values{}}
+func effectOf(args []string) command.Change {
+	change := command.Change{Kind: args[1], Fields: command.Values{}}
 	for _, field := range args[2:] {
 		name, value, _ := strings.Cut(field, "=")
 		change.Fields[name] = []string{value}
@@ -114,12 +116,12 @@ func TestEveryEffectFieldHasAKind(t *testing.T) {
 		}
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	for _, kind := range wish.AllEffects.Kinds() {
-		for _, f := range nodetest.Ask(ana, func(v *desk.View) []wish.FormField {
-			fields, _ := wish.AllEffects.Form(v, kind.Kind, nil)
+	for _, kind := range service.AllEffects.Kinds() {
+		for _, f := range nodetest.Ask(ana, func(v *view.View) []command.FormField {
+			fields, _ := service.AllEffects.Form(v, kind.Kind, nil)
 			return fields
 		}) {
-			typed := f.Input == wish.InputLine || f.Input == wish.InputAmount || f.Input == wish.InputNumber
+			typed := f.Input == command.InputLine || f.Input == command.InputAmount || f.Input == command.InputNumber
 			if typed && !known[kind.Kind+" "+f.Name] {
 				t.Errorf("effect %s %s= (%s) is missing from %s", kind.Kind, f.Name, f.Input, valuesFile)
 			}
@@ -161,7 +163,7 @@ func (u valueUser) result(args []string) (out string, ok bool) {
 			out, errs, status = ExecuteAt(u.Now, u.home, args...)
 			return
 		}
-		open := wish.OpenProposal{Title: "Change", Changes: []wish.Change{effectOf(args)}}
+		open := decide.OpenProposal{Title: "Change", Changes: []command.Change{effectOf(args)}}
 		_, _ = api.Direct(u.dry).Do(context.Background(), open) // a dry run always fails
 	})
 	if reading != (parsetest.Reading{}) {
@@ -226,8 +228,8 @@ func TestValuesAreReadAlike(t *testing.T) {
 		case "plain", "untried":
 		case "closed":
 			ExecuteAt(u.Now, u.home, "proposal", "close", args[0]) // fails if the node was first
-			u.Await("the poll is closed", func(v *desk.View) bool {
-				p, err := desk.FindProposal(v.State, args[0])
+			u.Await("the poll is closed", func(v *view.View) bool {
+				p, err := view.FindProposal(v.State, args[0])
 				return err == nil && p.Status != proposal.StatusOpen
 			})
 		case "file":
@@ -252,7 +254,7 @@ func TestValuesAreReadAlike(t *testing.T) {
 
 func TestTodayIsTheLocalDate(t *testing.T) {
 	for _, hour := range []int{0, 23} {
-		v := desk.View{Now: time.Date(2027, 1, 1, hour, 30, 0, 0, time.Local).UTC()}
+		v := view.View{Now: time.Date(2027, 1, 1, hour, 30, 0, 0, time.Local).UTC()}
 		if got := v.Today().String(); got != "2027-01-01" {
 			t.Errorf("at %v, today is %s", v.Now.Local(), got)
 		}

@@ -12,8 +12,9 @@ import (
 	go_qr "github.com/piglig/go-qr"
 
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -40,9 +41,9 @@ func showToCamera(t *testing.T, video, text string) {
 func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	tier.Long(t)
 	s, host, video := newShop(t), newAppHost(t), filepath.Join(t.TempDir(), "camera.y4m")
-	proposal := s.do(wish.OpenProposal{Title: "The app", Effects: []string{"bylaw:app-address=" + host.url}})
-	s.do(wish.Vote{Proposal: proposal.ID.String(), Option: "yes"})
-	s.do(wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Code: "oil", Name: "Olive oil", Price: "8.90", Add: "6"}}})
+	proposal := s.do(decide.OpenProposal{Title: "The app", Effects: []string{"bylaw:app-address=" + host.url}})
+	s.do(decide.Vote{Proposal: proposal.ID.String(), Option: "yes"})
+	s.do(orders.StockShelf{Unit: "euro", Items: []orders.ShelfItem{{Code: "oil", Name: "Olive oil", Price: "8.90", Add: "6"}}})
 	showToCamera(t, video, ask(t, s.Client(), api.InviteRoute, api.InviteRequest{Device: true}).AppLink)
 	p := newPhone(t, host, chromedp.Flag("use-fake-device-for-media-stream", true),
 		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-file-for-fake-video-capture", video))
@@ -60,7 +61,7 @@ func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	})
 
 	var label string
-	check(t, s.Node.Read(t.Context(), func(v *desk.View) { label = desk.Code{Item: "oil"}.Text(v.State) }))
+	check(t, s.Node.Read(t.Context(), func(v *view.View) { label = orders.Code{Item: "oil"}.Text(v.State) }))
 	showToCamera(t, video, label)
 	p.visit("/")
 	p.screenshot("second-device-home")

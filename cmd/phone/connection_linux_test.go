@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -48,7 +48,7 @@ func TestPhoneReconnects(t *testing.T) {
 	bo.setInternet(false)
 	syncs := func(title string) {
 		t.Helper()
-		shop.do(wish.OpenProposal{Title: title, Text: "Shall we buy this?"})
+		shop.do(decide.OpenProposal{Title: title, Text: "Shall we buy this?"})
 		bo.awaitSame(shop)
 	}
 	const open = `connections.some(c => c.connectionState === 'connected')`

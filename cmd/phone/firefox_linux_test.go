@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -34,7 +34,7 @@ func TestAppWorksInFirefox(t *testing.T) {
 	shop, host, radio, profile := newShop(t), newAppHost(t), newRadio(t), t.TempDir()
 	host.change(func() { useBrotli(t, host.files) }) // Firefox lets a script decode it
 	url := host.server.URL + "/"
-	shop.do(wish.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."})
+	shop.do(decide.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."})
 
 	f := startFirefox(t, radio, profile)
 	f.call("WebDriver:Navigate", map[string]any{"url": url + "#" + shop.invite(api.InviteRequest{})})
@@ -48,7 +48,7 @@ func TestAppWorksInFirefox(t *testing.T) {
 	f.await(`page.querySelector('h1').innerText.includes('Plums')`)
 	f.visit("/decisions")
 	f.await(`page.body.innerText.includes('Buy a fridge')`)
-	shop.do(wish.OpenProposal{Title: "Paint the door", Text: "Green."})
+	shop.do(decide.OpenProposal{Title: "Paint the door", Text: "Green."})
 	f.await(`page.body.innerText.includes('Paint the door')`)
 	f.await(`(page.body.id = 'left', page.location.reload()) ?? true`)
 	f.await(`page.body.id !== 'left' && page.body.innerText.includes('Paint the door') && (history.back() ?? true)`)

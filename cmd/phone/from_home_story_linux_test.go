@@ -22,8 +22,11 @@ import (
 	"coop/internal/lab/coopbin"
 	"coop/internal/lab/internet"
 	"coop/internal/lab/tier"
+	"coop/node/command"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/people"
 	"coop/sync/fromhome/phoneaddr"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
@@ -126,7 +129,7 @@ func (c *homeComputer) up() {
 	}
 }
 
-func (c *homeComputer) do(cmd wish.Command) string {
+func (c *homeComputer) do(cmd command.Command) string {
 	c.lab.t.Helper()
 	made, err := c.Do(c.lab.t.Context(), cmd)
 	check(c.lab.t, err)
@@ -135,7 +138,7 @@ func (c *homeComputer) do(cmd wish.Command) string {
 
 func (c *homeComputer) decide(title string, effects ...string) {
 	c.lab.t.Helper()
-	c.do(wish.Vote{Proposal: c.do(wish.OpenProposal{Title: title, Effects: effects}), Option: "yes"})
+	c.do(decide.Vote{Proposal: c.do(decide.OpenProposal{Title: title, Effects: effects}), Option: "yes"})
 }
 
 // openPages shows the computer's pages in a browser with a laptop's screen.
@@ -215,17 +218,17 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 		requests = ask(t, ana.Client, api.StatusRoute, api.StatusRequest{}).JoinRequests()
 		return len(requests) == 1
 	})
-	ana.do(wish.Admit{Who: requests[0].Words})
+	ana.do(people.Admit{Who: requests[0].Words})
 	bo.awaitTrue("Home", `!!page.querySelector('#nav')`)
 	bo.awaitPeer("Cy", cy.router.IP)
 
 	t.Log("he orders")
 	ana.decide("Welcome Bo", "members:Bo")
-	order := wish.OpenOrder{Title: "Week 20"}
+	order := orders.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	ana.do(order)
 	week := ask(t, ana.Client, api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
-	fridge := ana.do(wish.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."})
+	fridge := ana.do(decide.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."})
 	bo.await("Buy a fridge")
 	bo.visit("/orders/" + week)
 	bo.fill(`[name="n:flour"]`, "2")

@@ -6,15 +6,15 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // TestPhoneKeepsItsAppUntilTheCoopHasUpgraded offers this app to a phone that has the last release's.
 func TestPhoneKeepsItsAppUntilTheCoopHasUpgraded(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
-	ana, host := newShopWithRules(t, desk.WorkingRules-1), newAppHost(t)
+	ana, host := newShopWithRules(t, view.WorkingRules-1), newAppHost(t)
 	old, current := releasedApp(t), appFiles(t)
 	host.change(func() { host.files = old })
 	bo := newPhone(t, host)
@@ -38,8 +38,8 @@ func TestPhoneKeepsItsAppUntilTheCoopHasUpgraded(t *testing.T) {
 	bo.press("Publish")
 	bo.await("Plums")
 
-	upgrade := ana.do(wish.OpenProposal{Title: "Upgrade", Effects: []string{fmt.Sprint("rules:", desk.WorkingRules)}})
-	ana.do(wish.Vote{Proposal: upgrade.ID.String(), Option: "yes"})
+	upgrade := ana.do(decide.OpenProposal{Title: "Upgrade", Effects: []string{fmt.Sprint("rules:", view.WorkingRules)}})
+	ana.do(decide.Vote{Proposal: upgrade.ID.String(), Option: "yes"})
 	bo.awaitSame(ana)
 	if state := tryUpdate(); state != "installed" {
 		t.Fatalf("after the upgrade, the new app is %s", state)

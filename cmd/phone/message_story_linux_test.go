@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/messages"
 	"coop/ui/api"
 )
 
@@ -15,7 +15,7 @@ func TestPhoneTalksPrivatelyWithALaptop(t *testing.T) {
 	bo := newPhone(t, newAppHost(t))
 	bo.join(ana, "Bo")
 	bo.dismissNotices()
-	ana.do(wish.SendMessage{To: "Bo", Text: "Where do you live?"})
+	ana.do(messages.SendMessage{To: "Bo", Text: "Where do you live?"})
 	bo.awaitSame(ana)
 	bo.visit("/")
 	bo.press("Read message")

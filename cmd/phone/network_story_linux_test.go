@@ -8,9 +8,12 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/networks"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 func TestPhonePaysForAnotherCoopsOffer(t *testing.T) {
@@ -18,12 +21,12 @@ func TestPhonePaysForAnotherCoopsOffer(t *testing.T) {
 	t.Parallel()
 	ana := newShop(t)
 	femi := joinNetwork(t, ana)
-	offer := wish.Listing{Kind: new("offer"), Title: new("Piano tuning"), Price: new("4 euro")}
-	femi.Does(wish.AddListing{Listing: offer, Shared: new(true)})
+	offer := market.Listing{Kind: new("offer"), Title: new("Piano tuning"), Price: new("4 euro")}
+	femi.Does(market.AddListing{Listing: offer, Shared: new(true)})
 	bo := newPhone(t, newAppHost(t))
 	bo.join(ana, "Bo")
 	bo.dismissNotices()
-	ana.decideAlone(wish.OpenProposal{Title: "Welcome Bo", Effects: []string{"members:Bo"}})
+	ana.decideAlone(decide.OpenProposal{Title: "Welcome Bo", Effects: []string{"members:Bo"}})
 	bo.awaitSame(ana)
 	bo.visit("/offers")
 	bo.press("Piano tuning")
@@ -34,14 +37,14 @@ func TestPhonePaysForAnotherCoopsOffer(t *testing.T) {
 	bo.press("Send €4.00")
 	bo.await("Paid to Hill/")
 	bo.screenshot("network")
-	femi.Await("the payment", func(v *desk.View) bool {
+	femi.Await("the payment", func(v *view.View) bool {
 		return v.State.Committed.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Balance == 400
 	})
 }
 
-func (s *shop) decideAlone(cmd wish.Command) {
+func (s *shop) decideAlone(cmd command.Command) {
 	s.t.Helper()
-	s.do(wish.Vote{Proposal: s.do(cmd).ID.String(), Option: "yes"})
+	s.do(decide.Vote{Proposal: s.do(cmd).ID.String(), Option: "yes"})
 }
 
 // joinNetwork puts the shop's co-op into a network with Hill, runs both delegates, and returns someone in Hill.
@@ -53,8 +56,8 @@ func joinNetwork(t *testing.T, s *shop) *nodetest.House {
 		h.Await("joined", nodetest.Joined)
 		return h
 	}
-	terms := func(seat *nodetest.House, who string) wish.Command {
-		return wish.ProposeNetwork{Code: "Ring/" + seat.See().Me.ID.String(), Limit: "20", Delegates: []string{who}}
+	terms := func(seat *nodetest.House, who string) command.Command {
+		return networks.ProposeNetwork{Code: "Ring/" + seat.See().Me.ID.String(), Limit: "20", Delegates: []string{who}}
 	}
 	euros := []string{"euro"}
 	ring := nodetest.FoundWith(t, street, start.FoundAs{Name: "Ring", As: "Willow", Template: "network", Units: euros})

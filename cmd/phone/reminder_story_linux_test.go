@@ -24,8 +24,11 @@ import (
 	"coop/internal/lab/internet"
 	"coop/internal/lab/mailtest"
 	"coop/internal/lab/tier"
+	"coop/node/command"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -66,11 +69,11 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	bo.fill("[name=as]", "Bo")
 	bo.press("Ask to join")
 	bo.eventually("the join request", func() bool { return len(ana.status().JoinRequests()) == 1 })
-	ana.do(wish.Admit{Who: ana.status().JoinRequests()[0].Words})
+	ana.do(people.Admit{Who: ana.status().JoinRequests()[0].Words})
 	bo.awaitTrue("Home", `!!page.querySelector('#nav')`)
 	bo.dismissNotices()
-	ana.do(wish.Vote{Proposal: ana.do(wish.OpenProposal{Title: "Welcome", Effects: []string{"members:Bo"}}), Option: "yes"})
-	order := wish.OpenOrder{Title: "Week 20"}
+	ana.do(decide.Vote{Proposal: ana.do(decide.OpenProposal{Title: "Welcome", Effects: []string{"members:Bo"}}), Option: "yes"})
+	order := orders.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	ana.do(order)
 	week := ask(t, ana.client, api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
@@ -116,7 +119,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	bo.visit("/")
 	node.Move()
 	in.SetName(nodeName, node.IP)
-	ana.do(wish.OpenProposal{Title: "Buy a fridge"})
+	ana.do(decide.OpenProposal{Title: "Buy a fridge"})
 	bo.await("Buy a fridge")
 	inSync(ana.client)
 	inSync(bo.client())
@@ -185,7 +188,7 @@ func newHostedCoop(t *testing.T, in *internet.Internet, flags ...string) (ana, n
 	ana.start("", "up", "--no-browser")
 	node.start(ask(t, ana.client, api.InviteRoute, api.InviteRequest{Uses: 1}).Code,
 		append([]string{"host", nodeName, "--no-service", "--acme", internet.ACME, "--app", "--files", app}, flags...)...)
-	ana.do(wish.Vote{Proposal: ana.run("", "host", "add", nodeName, "--app", "--yes"), Option: "yes"})
+	ana.do(decide.Vote{Proposal: ana.run("", "host", "add", nodeName, "--app", "--yes"), Option: "yes"})
 	node.await("the members' approval", func() bool { return node.status().Standing == "archive" })
 
 	var listener net.Listener
@@ -261,7 +264,7 @@ func (n *nativeNode) await(what string, condition func() bool) {
 }
 
 // do signs a command, and returns the ID of its record.
-func (n *nativeNode) do(cmd wish.Command) string {
+func (n *nativeNode) do(cmd command.Command) string {
 	n.t.Helper()
 	made, err := n.client.Do(n.t.Context(), cmd)
 	check(n.t, err)

@@ -20,9 +20,9 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/tier"
 	"coop/node/keys"
+	"coop/node/service/decide"
 	"coop/node/start"
 	"coop/node/store"
-	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -115,7 +115,7 @@ func hasPassed(p api.Proposal) bool { return p.Status == "passed" && p.Committed
 func (e electorate) appointTrustees(id string) {
 	e.await(id, "the proposal", isOpen)
 	for _, s := range e.computers {
-		s.do(wish.Vote{Proposal: id, Option: "yes"})
+		s.do(decide.Vote{Proposal: id, Option: "yes"})
 	}
 	e.bo.eventually("the keys", func() bool {
 		return ask(e.t, e.ana.Client(), api.TrusteesRoute, api.Nothing{}).ReadyKeys == proposal.StockedKeys
@@ -130,7 +130,7 @@ func (b *tab) startVote() string {
 }
 
 // voteInSecret ticks names on the ballot behind a button. It returns the tracking code and the command that was given.
-func (b *tab) voteInSecret(id, button string, names ...string) (code string, cast wish.CastBallot) {
+func (b *tab) voteInSecret(id, button string, names ...string) (code string, cast decide.CastBallot) {
 	b.t.Helper()
 	b.visit("/decisions/" + id)
 	b.press(button)
@@ -139,11 +139,11 @@ func (b *tab) voteInSecret(id, button string, names ...string) (code string, cas
 	}
 	choices := evaluate[[]string](b, `[...page.querySelectorAll('[name=option]:checked')].map(box => box.value)`)
 	b.press("Submit secret vote")
-	return evaluate[string](b, `page.querySelector('#vote code').textContent`), wish.CastBallot{Proposal: id, Choices: choices}
+	return evaluate[string](b, `page.querySelector('#vote code').textContent`), decide.CastBallot{Proposal: id, Choices: choices}
 }
 
 // commandHash returns the hash that a node stores with the idempotency key of a public vote.
-func commandHash(cmd wish.CastBallot) []byte {
+func commandHash(cmd decide.CastBallot) []byte {
 	body, _ := json.Marshal(cmd)
 	hash := sha256.Sum256(append([]byte{0}, body...))
 	return hash[:]
@@ -168,16 +168,16 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 	desktop.tap("Di")
 	e.appointTrustees(desktop.startVote())
 
-	call := e.ana.do(wish.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}).ID.String()
+	call := e.ana.do(decide.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}).ID.String()
 	e.await(call, "the nominations", isOpen)
-	public := wish.CastBallot{Proposal: call, Choices: []string{"no"}}
+	public := decide.CastBallot{Proposal: call, Choices: []string{"no"}}
 	_, err := bo.client().Do(t.Context(), public)
 	check(t, err)
 	for _, name := range []string{"Ana", "Cy", "Di"} {
 		e.computers[name].do(public)
 	}
 	for _, name := range []string{"Ed", "Flo", "Gus"} {
-		e.computers[name].do(wish.Vote{Proposal: call, Option: "yes"})
+		e.computers[name].do(decide.Vote{Proposal: call, Option: "yes"})
 	}
 	e.await(call, "the candidates", hasPassed)
 	desktop.visit("/decisions/" + call)
@@ -191,7 +191,7 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 	bo.await("Vote in secret") // a live update
 	e.await(id, "voting to begin", isVoting)
 
-	var ballots []wish.CastBallot
+	var ballots []decide.CastBallot
 	vote := func(b *tab, button string, names ...string) string {
 		code, cast := b.voteInSecret(id, button, names...)
 		ballots = append(ballots, cast)
@@ -251,7 +251,7 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 }
 
 // checkNoMarks looks for ballots as forms, as JSON, as a log would print them, and as hashes.
-func checkNoMarks(t *testing.T, places map[string][]byte, ballots []wish.CastBallot) {
+func checkNoMarks(t *testing.T, places map[string][]byte, ballots []decide.CastBallot) {
 	traces := [][]byte{[]byte("option=%23"), []byte(`"choices":["#`), []byte(`\"choices\":[\"#`), []byte("Choices:[#")}
 	for _, cmd := range ballots {
 		traces = append(traces, commandHash(cmd))
@@ -282,14 +282,14 @@ func readFolder(t *testing.T, dir string) (all []byte) {
 func BenchmarkTargetPhoneSecretBallot(b *testing.B) {
 	b.ReportMetric(0, "ns/op")
 	e := newElectorate(b, "Cy", "Di", "Ed")
-	e.appointTrustees(e.ana.do(wish.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Ana,Cy,Di"}}).ID.String())
-	poll := wish.OpenProposal{Title: "Name", Type: "approve", Secret: true}
+	e.appointTrustees(e.ana.do(decide.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Ana,Cy,Di"}}).ID.String())
+	poll := decide.OpenProposal{Title: "Name", Type: "approve", Secret: true}
 	for i := range 10 {
-		poll.Options = append(poll.Options, wish.PollOption{Text: fmt.Sprint("Option ", i)})
+		poll.Options = append(poll.Options, decide.PollOption{Text: fmt.Sprint("Option ", i)})
 	}
 	id := e.ana.do(poll).ID.String()
 	e.await(id, "the poll", isOpen)
-	e.computers["Cy"].do(wish.SupportProposal{Proposal: id})
+	e.computers["Cy"].do(decide.SupportProposal{Proposal: id})
 	e.await(id, "voting to begin", isVoting)
 	medians(b, "page", runs, func(int) sample {
 		e.sync()
@@ -302,7 +302,7 @@ func BenchmarkTargetPhoneSecretBallot(b *testing.B) {
 	medians(b, "ballot", runs, func(int) sample {
 		e.sync()
 		return observe(e.bo, func() {
-			_, err := e.bo.client().Do(b.Context(), wish.CastBallot{Proposal: id, Choices: []string{"#2", "#7"}})
+			_, err := e.bo.client().Do(b.Context(), decide.CastBallot{Proposal: id, Choices: []string{"#2", "#7"}})
 			check(b, err)
 		})
 	})

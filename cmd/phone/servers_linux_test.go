@@ -20,10 +20,10 @@ import (
 	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/host"
 	"coop/cmd/phone/site"
+	"coop/node/command"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
-	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -190,7 +190,7 @@ func (s *shop) move() {
 }
 
 // do signs a command as Ana.
-func (s *shop) do(cmd wish.Command) api.CommandResult {
+func (s *shop) do(cmd command.Command) api.CommandResult {
 	s.t.Helper()
 	made, err := s.Client().Do(s.t.Context(), cmd)
 	check(s.t, err)

@@ -26,7 +26,8 @@ import (
 	"coop/cmd/phone/site"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -163,8 +164,8 @@ func checkFiles(t *testing.T, bo *phone, shop *shop) {
 	_, err = chromedp.CallBrowser(bo.ctx, browser.SetDownloadBehavior,
 		browser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: downloads})
 	check(t, err)
-	poll := shop.do(wish.OpenProposal{Title: "Paint the door", Text: "See [the colours](https://paint.example.com/)."})
-	shop.do(wish.Vote{Proposal: poll.ID.String(), Option: "yes"})
+	poll := shop.do(decide.OpenProposal{Title: "Paint the door", Text: "See [the colours](https://paint.example.com/)."})
+	shop.do(decide.Vote{Proposal: poll.ID.String(), Option: "yes"})
 	bo.awaitSame(shop)
 	bo.visit("/decisions/" + poll.ID.String())
 	bo.run(`page.querySelector('a[download]').click()`)
@@ -297,7 +298,7 @@ func checkErasure(t *testing.T, bo *phone, shop *shop) {
 	bo.visit("/")
 	bo.awaitTrue("the listing in the copy", lastHome+`.includes('Spare key')`)
 	bo.visit("/people")
-	shop.do(wish.Erase{ID: listing})
+	shop.do(market.Erase{ID: listing})
 	bo.awaitTrue("the end of the copy", lastHome+` === ''`)
 	bo.visit("/")
 	bo.awaitTrue("a new copy", lastHome+` !== ''`)

@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"coop/node/rollback"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -19,8 +20,8 @@ const preview = `document.querySelector('#preview.loaded')?.contentDocument`
 // A busy machine may be too slow to send the forms before the node's check has ended. They are then signed at once,
 // and the story must end in the same way.
 func orderAndVoteAtOnce(t *testing.T, shop *shop, bo *phone) {
-	poll := shop.do(wish.OpenProposal{Title: "Open late on Fridays"}).ID.String()
-	order := wish.OpenOrder{Title: "Week 21"}
+	poll := shop.do(decide.OpenProposal{Title: "Open late on Fridays"}).ID.String()
+	order := orders.OpenOrder{Title: "Week 21"}
 	order.File, order.Unit = []byte(millList), "euro"
 	shop.do(order)
 	week := ask(t, shop.Client(), api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()

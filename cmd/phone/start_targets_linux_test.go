@@ -10,7 +10,7 @@ import (
 
 	"coop/cmd/phone/site"
 	"coop/internal/lab/target"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -87,9 +87,9 @@ func joinAndClose(b *testing.B, shop *shop, files site.Files, name string) (*pho
 		p.tap("Ask to join")
 		p.awaitTrue("the navigation", `!!page.querySelector('#nav')`)
 	})
-	gift := shop.do(wish.Pay{Who: name, Amount: "100 euro"})
+	gift := shop.do(payments.Pay{Who: name, Amount: "100 euro"})
 	p.awaitSame(shop)
-	_, err := p.client().Do(b.Context(), wish.Accept{Payment: gift.ID.String()})
+	_, err := p.client().Do(b.Context(), payments.Accept{Payment: gift.ID.String()})
 	check(b, err)
 	p.awaitSame(shop)
 	time.Sleep(lookTime)

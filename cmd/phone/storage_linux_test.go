@@ -20,7 +20,8 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -55,12 +56,12 @@ type storageTest struct {
 }
 
 func makeMember(s *shop, name string) {
-	opened := s.do(wish.OpenProposal{Title: "Welcome", Effects: []string{"members:" + name}})
-	s.do(wish.Vote{Proposal: opened.ID.String(), Option: "yes"})
+	opened := s.do(decide.OpenProposal{Title: "Welcome", Effects: []string{"members:" + name}})
+	s.do(decide.Vote{Proposal: opened.ID.String(), Option: "yes"})
 }
 
-func newOffer(title, text string) wish.AddListing {
-	return wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Text: &text}}
+func newOffer(title, text string) market.AddListing {
+	return market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Text: &text}}
 }
 
 // randomText returns text that a browser cannot compress much.
@@ -163,7 +164,7 @@ func (s *storageTest) killWhileWriting(online bool, random *mathrand.Rand) {
 		}
 		s.acknowledged[id] = true
 	}
-	s.shop.do(wish.Erase{ID: s.shop.do(newOffer("Bread", "")).ID.String()})
+	s.shop.do(market.Erase{ID: s.shop.do(newOffer("Bread", "")).ID.String()})
 	time.Sleep(time.Duration(random.Int64N(int64(300 * time.Millisecond)))) // picks the moment, and awaits nothing
 	s.phone.kill()
 	for id := range saved {
@@ -228,7 +229,7 @@ func (s *storageTest) erase() {
 	jpeg := ask(s.t, client, api.PhotoRoute, api.IDRequest{ID: photo.Large.String()}).JPEG
 
 	s.expectPurged("the listing", [][]byte{[]byte(secret), jpeg}, func() {
-		_, err := client.Do(s.t.Context(), wish.Erase{ID: made.ID.String()})
+		_, err := client.Do(s.t.Context(), market.Erase{ID: made.ID.String()})
 		check(s.t, err)
 	})
 	s.expectPurged("the recovery phrase", [][]byte{[]byte(phrase)}, func() {

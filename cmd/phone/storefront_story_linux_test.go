@@ -15,8 +15,12 @@ import (
 	"coop/internal/lab/internet"
 	"coop/internal/lab/mailtest"
 	"coop/internal/lab/tier"
+	"coop/node/command"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/orders"
 	"coop/sync/bundle"
 	"coop/sync/wire"
 	"coop/ui/api"
@@ -83,7 +87,7 @@ func (s *storefrontStory) sync() {
 	})
 }
 
-func (s *storefrontStory) sellerDoes(cmd wish.Command) string {
+func (s *storefrontStory) sellerDoes(cmd command.Command) string {
 	s.Helper()
 	made, err := s.seller.client().Do(s.Context(), cmd)
 	check(s, err)
@@ -91,11 +95,11 @@ func (s *storefrontStory) sellerDoes(cmd wish.Command) string {
 }
 
 func (s *storefrontStory) openStorefront() {
-	decide := func(cmd wish.Command) { s.ana.do(wish.Vote{Proposal: s.ana.do(cmd), Option: "yes"}) }
-	decide(wish.ProposeBankAccount{Name: "Current", IBAN: "DE89370400440532013000"})
-	decide(wish.OpenProposal{Title: "Sell to all", Effects: []string{"storefront:address=" + siteName + ",host=" +
+	pass := func(cmd command.Command) { s.ana.do(decide.Vote{Proposal: s.ana.do(cmd), Option: "yes"}) }
+	pass(banking.ProposeBankAccount{Name: "Current", IBAN: "DE89370400440532013000"})
+	pass(decide.OpenProposal{Title: "Sell to all", Effects: []string{"storefront:address=" + siteName + ",host=" +
 		s.node.status().Me.ID.String() + ",shelf=yes,bylaws=yes,totals=yes,pickup=Fridays at the mill"}})
-	s.ana.do(wish.StockShelf{Items: []wish.ShelfItem{{Name: "Bread", Price: "4.50", Add: "10"}}})
+	s.ana.do(orders.StockShelf{Items: []orders.ShelfItem{{Name: "Bread", Price: "4.50", Add: "10"}}})
 
 	s.seller.launch(ask(s, s.ana.client, api.InviteRoute, api.InviteRequest{Uses: 1}).Code)
 	s.seller.fill("[name=as]", sellerName)
@@ -103,15 +107,15 @@ func (s *storefrontStory) openStorefront() {
 	s.seller.awaitTrue("Home", `!!page.querySelector('#nav')`)
 	s.seller.dismissNotices()
 	s.sync()
-	decide(wish.OpenProposal{
+	pass(decide.OpenProposal{
 		Title:   "Welcome",
 		Effects: []string{"members:" + sellerName, "office:" + sellerName + ",buyer", "office:Ana,buyer"},
 	})
 	s.sync()
 
 	offer := func(title, price, mode string) string {
-		id := s.sellerDoes(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Price: &price}})
-		s.sellerDoes(wish.SetStock{Listing: id, Mode: mode})
+		id := s.sellerDoes(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Price: &price}})
+		s.sellerDoes(market.SetStock{Listing: id, Mode: mode})
 		return id
 	}
 	offer("Repair", "20 euro", "bookable")

@@ -6,8 +6,10 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -48,14 +50,14 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	verification := shop.status().JoinRequests()[0].Words
 	bo.await(verification)
 	bo.screenshot("waiting")
-	shop.do(wish.Admit{Who: verification})
+	shop.do(people.Admit{Who: verification})
 	bo.awaitTrue("Home", `!!page.querySelector('#nav')`)
 	bo.screenshot("home")
 	bo.dismissNotices()
 
-	promotion := shop.do(wish.OpenProposal{Title: "Welcome Bo", Effects: []string{"members:Bo"}}).ID.String()
-	shop.do(wish.Vote{Proposal: promotion, Option: "yes"})
-	fridge := shop.do(wish.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."}).ID.String()
+	promotion := shop.do(decide.OpenProposal{Title: "Welcome Bo", Effects: []string{"members:Bo"}}).ID.String()
+	shop.do(decide.Vote{Proposal: promotion, Option: "yes"})
+	fridge := shop.do(decide.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."}).ID.String()
 	bo.await("Buy a fridge") // a live update
 	bo.awaitSame(shop)
 
@@ -84,7 +86,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 		t.Errorf("the shop has the vote %+v", vote)
 	}
 
-	order := wish.OpenOrder{Title: "Week 20"}
+	order := orders.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	shop.do(order)
 	week := ask(t, shop.Client(), api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
@@ -106,7 +108,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	if len(baskets) != 1 || baskets[0].Who.Name != "Bo" || baskets[0].Charge != "3.00" {
 		t.Errorf("the shop has the baskets %+v", baskets)
 	}
-	payments := shop.status().TasksOf(desk.TaskConfirm)
+	payments := shop.status().TasksOf(payments.TaskConfirm)
 	if len(payments) != 1 || payments[0].Payment.From.Name != "Bo" || payments[0].Payment.Amount != "4.40" {
 		t.Errorf("the shop has the payments %+v", payments)
 	}

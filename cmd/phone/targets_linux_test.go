@@ -17,7 +17,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/internal/lab/target"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -37,7 +37,7 @@ func BenchmarkTargetPhone(b *testing.B) {
 	measureStarting(b, p, shop)
 	awaitSigning(p)
 	medians(b, "vote", runs, func(i int) sample {
-		id := shop.do(wish.OpenProposal{Title: fmt.Sprint("Open on Sundays ", i)}).ID
+		id := shop.do(decide.OpenProposal{Title: fmt.Sprint("Open on Sundays ", i)}).ID
 		p.awaitSame(shop)
 		p.visit("/decisions/" + id.String())
 		p.run(`page.querySelector('[name=option][value=yes]').checked = true`)

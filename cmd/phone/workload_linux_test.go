@@ -13,9 +13,9 @@ import (
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/proposal"
 	"coop/internal/sim/flood"
-	"coop/node/desk"
+	"coop/node/service/decide"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 // The size of a neighbourhood's food co-op.
@@ -32,10 +32,10 @@ type foodCoop struct {
 // addWeeklyOrders gives the shop's co-op its households and a past. Each household has filled a basket every week, and
 // made a payment every fourth. It returns one more order, which is still open, and the number of records.
 func addWeeklyOrders(s *shop, weeks int) (open record.ID, records int) {
-	credit := s.do(wish.OpenProposal{Title: "Credit", Effects: []string{"bylaw:credit-limit/euro=1000000"}})
-	s.do(wish.Vote{Proposal: credit.ID.String(), Option: "yes"})
+	credit := s.do(decide.OpenProposal{Title: "Credit", Effects: []string{"bylaw:credit-limit/euro=1000000"}})
+	s.do(decide.Vote{Proposal: credit.ID.String(), Option: "yes"})
 	var people *member.State
-	check(s.t, s.Node.Read(s.t.Context(), func(v *desk.View) { people = v.State.People }))
+	check(s.t, s.Node.Read(s.t.Context(), func(v *view.View) { people = v.State.People }))
 	s.Close()
 	dataDir, err := host.OpenKeys(s.t.Context(), s.dir, nil)
 	check(s.t, err)

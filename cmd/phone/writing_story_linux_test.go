@@ -8,7 +8,7 @@ import (
 
 	"coop/internal/lab/browse"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -20,7 +20,7 @@ func TestPhoneWritesWithALaptop(t *testing.T) {
 	bo := newPhone(t, newAppHost(t))
 	bo.join(ana, "Bo")
 	bo.dismissNotices()
-	draft := ana.do(wish.DraftProposal{Title: "House rules", Text: "Close the door.\n\nLights off"}).ID.String()
+	draft := ana.do(decide.DraftProposal{Title: "House rules", Text: "Close the door.\n\nLights off"}).ID.String()
 	bo.awaitSame(ana)
 	awaitOnLaptop := func(text string) {
 		t.Helper()
@@ -41,7 +41,7 @@ func TestPhoneWritesWithALaptop(t *testing.T) {
 	bo.await("Saved · reached")
 
 	merged := "Close the gate.\n\nLights off at ten🌙"
-	ana.do(wish.EditText{Draft: draft, Text: merged})
+	ana.do(decide.EditText{Draft: draft, Text: merged})
 	bo.awaitTrue("the laptop's edit", fmt.Sprintf("%s === %q", browse.EditorText, merged))
 	bo.screenshot("writing")
 

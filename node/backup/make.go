@@ -15,11 +15,11 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/keys"
 	"coop/node/photostore"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 // A Maker backs up the data directory of a running node. Set the exported fields
@@ -37,12 +37,12 @@ type Maker struct {
 
 	// Look runs a query in the node's event loop, and Do runs a write there.
 	// Both fail once Stopped is closed.
-	Look    func(context.Context, func(*desk.View)) error
+	Look    func(context.Context, func(*view.View)) error
 	Do      func(context.Context, func() error) error
 	Stopped <-chan struct{}
 
 	busy sync.RWMutex // read-locked during each read from the store
-	last desk.Backup  // owned by the event loop
+	last view.Backup  // owned by the event loop
 }
 
 // lastName is the name of the small value that describes the latest backup.
@@ -58,7 +58,7 @@ func (m *Maker) Read() error {
 }
 
 // Last describes the latest backup. It may only be called from the event loop.
-func (m *Maker) Last() desk.Backup { return m.last }
+func (m *Maker) Last() view.Backup { return m.last }
 
 // Wait waits until no backup is reading the store. Call it after the node has
 // stopped and before closing the store.
@@ -136,7 +136,7 @@ func (m *Maker) Send(ctx context.Context, to io.Writer) error {
 // full disk, the backup is still good and the user is merely reminded too early.
 func (m *Maker) recordLast(ctx context.Context, made Held) {
 	_ = m.Do(ctx, func() error {
-		last := desk.Backup{Time: made.Time, Records: made.Records}
+		last := view.Backup{Time: made.Time, Records: made.Records}
 		if err := m.Store.SetSmall(lastName, record.Marshal(last)); err != nil {
 			return err
 		}
@@ -151,7 +151,7 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 	var root record.Key
 	var settings [][]byte
 	var unknown, unread error
-	err = m.Look(ctx, func(v *desk.View) {
+	err = m.Look(ctx, func(v *view.View) {
 		made.Header, root, unknown = m.home(v)
 		settings, unread = m.settings()
 	})
@@ -181,7 +181,7 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 }
 
 // home returns the first part and the user's root key.
-func (m *Maker) home(v *desk.View) (h Header, root record.Key, err error) {
+func (m *Maker) home(v *view.View) (h Header, root record.Key, err error) {
 	if v.State == nil || !v.Known {
 		return h, root, v.NotIn
 	}
@@ -204,7 +204,7 @@ func (m *Maker) home(v *desk.View) (h Header, root record.Key, err error) {
 }
 
 // introducedRoot returns the root key in the record that introduced this device.
-func introducedRoot(v *desk.View) (root record.Key, ok bool) {
+func introducedRoot(v *view.View) (root record.Key, ok bool) {
 	if ref, held := v.Coop.History().IntroducedBy(v.Device); held {
 		for _, in := range coop.Introduces(v.Load(ref)) {
 			if in.Device == v.Device {

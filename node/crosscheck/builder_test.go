@@ -8,7 +8,7 @@ import (
 	"coop/crdt/document"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // The connection that nodetest uses has no buffer. One of these lengths fills the decoder's buffer exactly, so that
@@ -18,7 +18,7 @@ func TestExportsOfEveryLengthNeedNoBuffer(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	id, _ := ana.Offers("Apples")
 	var steps document.Steps
-	if err := ana.Read(t.Context(), func(v *desk.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
+	if err := ana.Read(t.Context(), func(v *view.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
 		t.Fatal(err)
 	}
 	for padding := range 2100 {

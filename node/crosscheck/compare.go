@@ -8,7 +8,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // A check is one run of [Checker.Look].
@@ -31,7 +31,7 @@ func (l *check) run(ctx context.Context) error {
 	for more := true; more && l.countFindings(true) < maxFindings; {
 		var docs []record.ID
 		var upto int
-		err := l.cfg.Read(ctx, func(v *desk.View) {
+		err := l.cfg.Read(ctx, func(v *view.View) {
 			docs, upto, more = changedDocuments(v, l.state.Upto)
 			l.setProgress(min(l.state.Upto, upto), v.Coop.History().Len())
 		})
@@ -55,7 +55,7 @@ func (l *check) run(ctx context.Context) error {
 // changedDocuments scans the next records, starting at position from. It returns
 // the documents that they create or edit, the position reached, and whether more
 // records follow.
-func changedDocuments(v *desk.View, from int) (docs []record.ID, upto int, more bool) {
+func changedDocuments(v *view.View, from int) (docs []record.ID, upto int, more bool) {
 	h := v.Coop.History()
 	if from > h.Len() { // the store was refilled in another order
 		from = 0
@@ -80,7 +80,7 @@ func changedDocuments(v *desk.View, from int) (docs []record.ID, upto int, more 
 func (l *check) compare(ctx context.Context, doc record.ID) error {
 	var steps document.Steps
 	var none error
-	if err := l.cfg.Read(ctx, func(v *desk.View) { steps, none = v.Coop.Library().Steps(doc) }); err != nil {
+	if err := l.cfg.Read(ctx, func(v *view.View) { steps, none = v.Coop.Library().Steps(doc) }); err != nil {
 		return err
 	}
 	if none != nil { // the record created no valid document
@@ -94,7 +94,7 @@ func (l *check) compare(ctx context.Context, doc record.ID) error {
 	case err != nil:
 		return err
 	}
-	found := desk.Differing{Doc: doc, Time: l.cfg.Now().UnixMilli()}
+	found := view.Differing{Doc: doc, Time: l.cfg.Now().UnixMilli()}
 	if err == nil {
 		found.Fields = steps.Mismatches(built)
 	}
@@ -119,7 +119,7 @@ func (l *check) countFindings(differ bool) (n int) {
 func (l *check) saveProgress(ctx context.Context) (err error) {
 	k := l.state
 	k.Found = slices.Clone(k.Found)
-	asked := l.cfg.Read(ctx, func(*desk.View) {
+	asked := l.cfg.Read(ctx, func(*view.View) {
 		if err = l.cfg.Store.SetSmall(progressName, record.Marshal(k)); err != nil {
 			return
 		}

@@ -16,8 +16,8 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 const (
@@ -46,7 +46,7 @@ const (
 type Config struct {
 	Program Program // starts the child process; nil if Automerge is unavailable
 	Store   *store.Store
-	Read    func(context.Context, func(*desk.View)) error // runs a query in the event loop
+	Read    func(context.Context, func(*view.View)) error // runs a query in the event loop
 	Changed func()                                        // called in the loop when findings change
 	Now     func() time.Time
 	Log     *slog.Logger
@@ -72,7 +72,7 @@ type progress struct {
 	_     struct{} `cbor:",toarray"`
 	Upto  int      // the number of records scanned, in the order of admission
 	Time  int64    // when the last check ended, in Unix milliseconds
-	Found []desk.Differing
+	Found []view.Differing
 }
 
 const progressName = "oracle"
@@ -102,7 +102,7 @@ func (o *Checker) Close() {
 
 // Found returns the documents that differ or could not be built. The caller must
 // not modify the result.
-func (o *Checker) Found() []desk.Differing {
+func (o *Checker) Found() []view.Differing {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.saved.Found

@@ -23,9 +23,10 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/crosscheck"
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/service/market"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 // TestMain lets the test binary act as the child process: "honest" behaves like
@@ -90,16 +91,16 @@ func runCheck(t *testing.T, h *nodetest.House, want int) {
 }
 
 // mismatchReports returns a node's reports of documents that differ in Automerge.
-func mismatchReports(t *testing.T, h *nodetest.House) (found []desk.Trouble) {
+func mismatchReports(t *testing.T, h *nodetest.House) (found []computer.Trouble) {
 	t.Helper()
-	if err := h.Read(t.Context(), func(v *desk.View) { found, _ = v.Troubles() }); err != nil {
+	if err := h.Read(t.Context(), func(v *view.View) { found, _ = computer.Troubles(v) }); err != nil {
 		t.Fatal(err)
 	}
-	return slices.DeleteFunc(found, func(t desk.Trouble) bool { return t.Kind != desk.TroubleAutomerge })
+	return slices.DeleteFunc(found, func(t computer.Trouble) bool { return t.Kind != computer.TroubleAutomerge })
 }
 
 func rename(h *nodetest.House, id record.ID, title string) {
-	h.Does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Title: &title}})
+	h.Does(market.EditListing{ID: id.String(), Listing: market.Listing{Title: &title}})
 }
 
 // TestCheckReportsMismatchAndSurvivesCrash checks that a mismatch is reported with the document and both values,
@@ -177,7 +178,7 @@ func TestDocumentsAreComparedOnceADay(t *testing.T) {
 	var upTo []int // for each step, the number of records that include its new document
 	for range steps {
 		ana.Offers("Apples")
-		upTo = append(upTo, nodetest.Ask(ana, func(v *desk.View) int {
+		upTo = append(upTo, nodetest.Ask(ana, func(v *view.View) int {
 			for len(records) < v.Coop.History().Len() {
 				records = append(records, v.Load(history.Ref(len(records))))
 			}
@@ -191,10 +192,10 @@ func TestDocumentsAreComparedOnceADay(t *testing.T) {
 		}
 		defer s.Close()
 		load := func(ref history.Ref) *record.Record { return records[ref] }
-		v, now, starts := &desk.View{Coop: coop.New(load), Load: load}, time.Now(), 0
+		v, now, starts := &view.View{Coop: coop.New(load), Load: load}, time.Now(), 0
 		o, err := crosscheck.Open(crosscheck.Config{
 			Program: func() (io.ReadWriteCloser, error) { starts++; return ana.Automerge() },
-			Read:    func(_ context.Context, query func(*desk.View)) error { query(v); return nil },
+			Read:    func(_ context.Context, query func(*view.View)) error { query(v); return nil },
 			Now:     func() time.Time { return now },
 			Store:   s, Log: slog.Default(),
 		})
@@ -227,7 +228,7 @@ func TestFailedChildStartSkipsNoDocument(t *testing.T) {
 	honest := ana.Automerge
 	apples, _ := ana.Offers("Apples")
 	steps := func() (s document.Steps) {
-		if err := ana.Read(context.Background(), func(v *desk.View) { s, _ = v.Coop.Library().Steps(apples) }); err != nil {
+		if err := ana.Read(context.Background(), func(v *view.View) { s, _ = v.Coop.Library().Steps(apples) }); err != nil {
 			t.Fatal(err)
 		}
 		return s
@@ -265,7 +266,7 @@ func TestExportIsCompleteAndMatchesDisplay(t *testing.T) {
 	} {
 		id, _ := ana.Offers(title)
 		var steps document.Steps
-		if err := ana.Read(t.Context(), func(v *desk.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
+		if err := ana.Read(t.Context(), func(v *view.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
 			t.Fatal(err)
 		}
 		file, err := ana.Checker.Export(t.Context(), steps)

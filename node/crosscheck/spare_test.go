@@ -10,7 +10,7 @@ import (
 
 	"coop/crdt/document"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // TestExportsShareOneProcess also checks that small documents do not cost a garbage collection each.
@@ -25,7 +25,7 @@ func TestExportsShareOneProcess(t *testing.T) {
 	ana.Reopen()
 	id, _ := ana.Offers("Apples")
 	var steps document.Steps
-	if err := ana.Read(t.Context(), func(v *desk.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
+	if err := ana.Read(t.Context(), func(v *view.View) { steps, _ = v.Coop.Library().Steps(id) }); err != nil {
 		t.Fatal(err)
 	}
 	var before, after runtime.MemStats

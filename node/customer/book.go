@@ -14,9 +14,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/sale"
 	"coop/crdt/text"
-	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/seal"
+	"coop/node/view"
 )
 
 // maxOffered bounds the requests that a device takes from a host: the user's own, and those for the buyers.
@@ -24,7 +24,7 @@ const maxOffered = 2 * maxWaiting
 
 // entry is a request in a [Book].
 type entry struct {
-	desk.Request
+	view.Request
 	Offered bool `json:"offered"` // whether the host may still have it
 
 	Revision int64       `json:"revision,omitempty"` // rises when a seller corrects, declines or purges it
@@ -45,7 +45,7 @@ func (e *entry) revise() { e.Revision = max(e.Revision+1, time.Now().UnixMilli()
 // A Book holds the requests on a seller's device. It is safe for concurrent use.
 type Book struct {
 	folder   folder
-	snapshot atomic.Pointer[[]desk.Request] // so that the node's event loop never waits for a write
+	snapshot atomic.Pointer[[]view.Request] // so that the node's event loop never waits for a write
 	useless  sync.Map                       // the IDs of the copies that need not be opened again
 
 	sharing    sync.Mutex // held by [Book.Share], so that no copy is written twice
@@ -66,19 +66,19 @@ func OpenBook(dir string) (*Book, error) {
 }
 
 // All returns the requests, oldest first. The caller must not modify them.
-func (b *Book) All() []desk.Request { return *b.snapshot.Load() }
+func (b *Book) All() []view.Request { return *b.snapshot.Load() }
 
 func (b *Book) publish() {
-	var all []desk.Request
+	var all []view.Request
 	for _, e := range b.entries {
 		all = append(all, e.Request)
 	}
 	for _, id := range b.unreadable {
 		if _, known := b.entries[id]; !known {
-			all = append(all, desk.Request{ID: id, Unreadable: true})
+			all = append(all, view.Request{ID: id, Unreadable: true})
 		}
 	}
-	slices.SortFunc(all, func(x, y desk.Request) int {
+	slices.SortFunc(all, func(x, y view.Request) int {
 		return cmp.Or(x.Received.Compare(y.Received), x.ID.Compare(y.ID))
 	})
 	b.snapshot.Store(&all)
@@ -103,7 +103,7 @@ func (b *Book) remove(id record.ID) error {
 }
 
 // Change edits a request durably, and creates it if necessary.
-func (b *Book) Change(id record.ID, edit func(*desk.Request)) error {
+func (b *Book) Change(id record.ID, edit func(*view.Request)) error {
 	return b.change(id, func(e *entry) {
 		before := e.Request
 		edit(&e.Request)
@@ -120,8 +120,8 @@ func (b *Book) change(id record.ID, edit func(*entry)) error {
 	e := b.entries[id]
 	e.ID = id
 	edit(&e)
-	if e.Reply.State == desk.ReplyPending && !e.Offered {
-		e.Reply.State = desk.ReplyManual
+	if e.Reply.State == view.ReplyPending && !e.Offered {
+		e.Reply.State = view.ReplyManual
 	}
 	return b.put(e)
 }
@@ -135,7 +135,7 @@ func (b *Book) Purge(id record.ID) error { return b.forget(id, true) }
 func (b *Book) forget(id record.ID, everywhere bool) error {
 	err := b.change(id, func(e *entry) {
 		e.Request, e.Purged = anonymous(e.Request), everywhere
-		e.Reply.State = desk.ReplyPending
+		e.Reply.State = view.ReplyPending
 		if everywhere {
 			e.revise()
 		}
@@ -158,7 +158,7 @@ func (b *Book) Expire(s *coop.State, now time.Time) (err error) {
 	return err
 }
 
-func isExpired(s *coop.State, r desk.Request, now time.Time) bool {
+func isExpired(s *coop.State, r view.Request, now time.Time) bool {
 	x, sold := s.Sales.BySource(r.ID)
 	return (!sold && now.Sub(r.Received) > keptUnsold) ||
 		(x.Closed != 0 && now.Sub(time.UnixMilli(x.Closed)) > keptAfterEnd)
@@ -167,8 +167,8 @@ func isExpired(s *coop.State, r desk.Request, now time.Time) bool {
 // withdrawn returns e as it is once the host no longer has it.
 func (e entry) withdrawn() entry {
 	e.Offered = false
-	if e.Reply.State == desk.ReplyPending {
-		e.Reply.State = desk.ReplyManual
+	if e.Reply.State == view.ReplyPending {
+		e.Reply.State = view.ReplyManual
 	}
 	return e
 }
@@ -177,7 +177,7 @@ func (e entry) withdrawn() entry {
 // committed. If the sale has changed since the answer was worded, the seller has to write instead.
 func (b *Book) NextLetter(s *coop.State) *Letter {
 	for _, r := range b.All() {
-		if r.Reply.State != desk.ReplyPending {
+		if r.Reply.State != view.ReplyPending {
 			continue
 		}
 		l := &Letter{r.ID, r.Reply.Declined, r.Customer.Contact, r.Reply.Subject, r.Reply.Body, r.Reply.Stage}
@@ -221,7 +221,7 @@ func (b *Book) Exchange(
 		case !e.Offered || e.Reply.State != "":
 		case sold:
 			if stage := in.Told[id.String()]; stage != "" { // any seller's device can now have later changes emailed
-				e.Reply = desk.Reply{State: desk.ReplyEmailed, Stage: stage}
+				e.Reply = view.Reply{State: view.ReplyEmailed, Stage: stage}
 			}
 			err = errors.Join(err, b.put(e.withdrawn()))
 		case len(e.Copies) == 0: // otherwise the sale, or a copy that declines it, is on its way
@@ -255,14 +255,14 @@ func (b *Book) noteSent(l Letter, emailed bool) error {
 		return nil
 	}
 	if e = e.withdrawn(); emailed && e.Reply.Body == l.Body { // the seller may have changed their mind meanwhile
-		e.Reply.State = desk.ReplyEmailed
+		e.Reply.State = view.ReplyEmailed
 	}
 	return b.put(e)
 }
 
 // receive stores a new request. The host wrote it, so only what a customer could have typed is kept.
 func (b *Book) receive(sealed []byte, device *record.Private, now time.Time) error {
-	var r desk.Request
+	var r view.Request
 	plain, err := seal.Unbox(sealed, device)
 	if err == nil {
 		err = json.Unmarshal(plain, &r)
@@ -276,11 +276,11 @@ func (b *Book) receive(sealed []byte, device *record.Private, now time.Time) err
 	if r.Received.After(now) {
 		r.Received = now
 	}
-	r.Customer, r.Reply = Clean(r.Customer), desk.Reply{}
+	r.Customer, r.Reply = Clean(r.Customer), view.Reply{}
 	return b.put(entry{Request: r, Offered: true})
 }
 
 // Clean removes control characters and stray spaces from a customer's details.
-func Clean(c desk.Customer) desk.Customer {
-	return desk.Customer{Name: text.Line(c.Name), Contact: text.Line(c.Contact), Note: text.Lines(c.Note)}
+func Clean(c view.Customer) view.Customer {
+	return view.Customer{Name: text.Line(c.Name), Contact: text.Line(c.Contact), Note: text.Lines(c.Note)}
 }

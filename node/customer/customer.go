@@ -45,7 +45,7 @@ type Letter struct {
 	To       string    `json:"to"` // empty if nothing is to be sent
 	Subject  string    `json:"subject"`
 	Body     string    `json:"body"`
-	Stage    string    `json:"stage,omitempty"` // the [desk.Outlook.Stage] that it describes
+	Stage    string    `json:"stage,omitempty"` // the [sales.Outlook.Stage] that it describes
 }
 
 // delivery is the host's response to a [fetch].

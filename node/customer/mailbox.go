@@ -11,8 +11,9 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/seal"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 var errFull = errors.New("the seller has too many unanswered requests")
@@ -20,10 +21,10 @@ var errFull = errors.New("the seller has too many unanswered requests")
 // An Envelope is a request as the host stores it. Once answered it has no content, and only tells other devices so.
 type Envelope struct {
 	ID       record.ID    `json:"id"`
-	Seller   record.ID    `json:"seller"` // see [desk.Product]
+	Seller   record.ID    `json:"seller"` // see [sales.Product]
 	Readers  []record.Key `json:"readers"`
 	Received time.Time    `json:"received"`
-	Sealed   []byte       `json:"sealed,omitempty"` // a [desk.Request] for the readers
+	Sealed   []byte       `json:"sealed,omitempty"` // a [view.Request] for the readers
 	Declined bool         `json:"declined,omitempty"`
 	Emailed  bool         `json:"emailed,omitempty"`
 
@@ -32,7 +33,7 @@ type Envelope struct {
 	Receipt   []byte           `json:"receipt,omitempty"`   // see [Receipt]
 	Cancelled bool             `json:"cancelled,omitempty"` // by the customer
 	Lapsed    bool             `json:"lapsed,omitempty"`    // whether nobody answered in time
-	Cancels   record.ID        `json:"cancels,omitzero"`    // see [desk.Request]
+	Cancels   record.ID        `json:"cancels,omitzero"`    // see [view.Request]
 	Updates   int              `json:"updates,omitempty"`   // the number of emails after the first
 	Told      string           `json:"told,omitempty"`      // the stage that the last of them was about
 }
@@ -42,18 +43,18 @@ func (e Envelope) waitsFor(device record.Key) bool {
 }
 
 // Seal splits an order into one request for each payee, unit and day, and encrypts each to its sellers' devices.
-func Seal(v *desk.View, order desk.Request) (all []Envelope, err error) {
-	products := desk.PublicProductsFor(v.State, v.Now, order.Items)
-	var lines []desk.QuoteLine
+func Seal(v *view.View, order view.Request) (all []Envelope, err error) {
+	products := sales.PublicProductsFor(v.State, v.Now, order.Items)
+	var lines []sales.QuoteLine
 	for _, item := range order.Items {
 		p, offered := products[item.Product]
 		if !offered {
 			return nil, errors.New("a product is no longer offered")
 		}
-		lines = append(lines, desk.QuoteLine{Product: p, Item: item})
+		lines = append(lines, sales.QuoteLine{Product: p, Item: item})
 	}
-	for _, part := range desk.SplitCart(v.State, lines) {
-		r := desk.Request{Received: v.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
+	for _, part := range sales.SplitCart(v.State, lines) {
+		r := view.Request{Received: v.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
 		first, wanted := part[0].Product, map[string]int64{}
 		for _, l := range part {
 			r.Items = append(r.Items, l.Product.Show(l.Item))
@@ -62,7 +63,7 @@ func Seal(v *desk.View, order desk.Request) (all []Envelope, err error) {
 			}
 		}
 		rand.Read(r.ID[:])
-		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: v.SellersDevices(first.Seller), Received: v.Now}
+		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: sales.SellersDevices(v, first.Seller), Received: v.Now}
 		if err := e.seal(r); err != nil {
 			return nil, err
 		}
@@ -76,7 +77,7 @@ func Seal(v *desk.View, order desk.Request) (all []Envelope, err error) {
 }
 
 // seal encrypts r to the readers of e.
-func (e *Envelope) seal(r desk.Request) (err error) {
+func (e *Envelope) seal(r view.Request) (err error) {
 	e.Readers = e.Readers[:min(len(e.Readers), maxReaders)]
 	r.Readers, r.Pooled = e.Readers, e.Seller == record.ID{}
 	e.Sealed, err = seal.Box(encode(r), e.Readers)
@@ -151,12 +152,12 @@ func (m *Mailbox) Expire(now time.Time) {
 }
 
 // Waiting returns the unanswered requests for any of some devices. They have only what a reminder needs.
-func (m *Mailbox) Waiting(devices []record.Key) (all []desk.Request) {
+func (m *Mailbox) Waiting(devices []record.Key) (all []view.Request) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, e := range m.all {
 		if slices.ContainsFunc(devices, e.waitsFor) {
-			all = append(all, desk.Request{ID: e.ID, Received: e.Received, Cancels: e.Cancels})
+			all = append(all, view.Request{ID: e.ID, Received: e.Received, Cancels: e.Cancels})
 		}
 	}
 	return all

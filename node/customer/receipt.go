@@ -11,15 +11,15 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/seal"
+	"coop/node/view"
 )
 
 // The host keeps a receipt with each request, encrypted under a key that only the customer's link and the sellers have.
 
 // A Receipt is one request as its customer may see it again. It lacks their contact.
 type Receipt struct {
-	desk.Request
+	view.Request
 	Refused   bool // whether a seller declined it, or nobody answered in time
 	Cancelled bool // whether the customer has asked to cancel it
 }
@@ -32,7 +32,7 @@ func derive(label, key string) []byte {
 func receiptCipher(key string) cipher.AEAD { return seal.Cipher([32]byte(derive("key", key))) }
 
 // addReceipt stores r in e for whoever has its key.
-func (e *Envelope) addReceipt(r desk.Request) {
+func (e *Envelope) addReceipt(r view.Request) {
 	key := r.Receipt
 	r.Customer.Contact, r.Receipt = "", ""
 	e.Finder, e.Receipt = derive("finder", key), receiptCipher(key).Seal(nil, nil, encode(r), e.ID[:])
@@ -75,7 +75,7 @@ func (m *Mailbox) Cancel(r Receipt, now time.Time) error {
 			e.Readers = append([]record.Key{device}, e.Readers...)
 		}
 	}
-	if err := e.seal(desk.Request{ID: id, Received: now, Customer: r.Customer, Cancels: r.ID}); err != nil {
+	if err := e.seal(view.Request{ID: id, Received: now, Customer: r.Customer, Cancels: r.ID}); err != nil {
 		return err
 	}
 	original.Cancelled, original.Sealed = true, nil

@@ -16,9 +16,10 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/sale"
 	"coop/crdt/rules/sealed"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/files"
-	"coop/node/wish"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 // Sellers pass requests to one another as sealed documents, called copies here. The latest revision of a request wins.
@@ -35,7 +36,7 @@ const (
 
 // sharedRequest is the content of a copy. Without a customer, it says that the request was declined or forgotten.
 type sharedRequest struct {
-	desk.Request
+	view.Request
 	Revision int64 `json:"revision"`
 	Purged   bool  `json:"purged,omitempty"`
 }
@@ -43,7 +44,7 @@ type sharedRequest struct {
 // pack returns the text of a copy of e. It is compressed, so that an order of fifty lines fits a document.
 func (e entry) pack() string {
 	c := sharedRequest{e.Request, e.Revision, e.Purged}
-	if c.Reply, c.Readers, c.Items = (desk.Reply{}), nil, slices.Clone(e.Items); e.Reply.Declined {
+	if c.Reply, c.Readers, c.Items = (view.Reply{}), nil, slices.Clone(e.Items); e.Reply.Declined {
 		c.Request = anonymous(e.Request)
 	}
 	for i, item := range c.Items {
@@ -61,21 +62,21 @@ func (e entry) pack() string {
 func unpack(text string) (c sharedRequest, err error) {
 	plain := flate.NewReader(base64.NewDecoder(base64.RawStdEncoding, strings.NewReader(text)))
 	err = json.NewDecoder(io.LimitReader(plain, maxCopyBytes)).Decode(&c)
-	if c.Customer, c.Reply, c.Unreadable = Clean(c.Customer), (desk.Reply{}), false; c.Customer == (desk.Customer{}) {
+	if c.Customer, c.Reply, c.Unreadable = Clean(c.Customer), (view.Reply{}), false; c.Customer == (view.Customer{}) {
 		c.Request = anonymous(c.Request)
 	}
 	return c, err
 }
 
 // anonymous returns what remains of a request that was declined elsewhere, or forgotten.
-func anonymous(r desk.Request) desk.Request {
-	return desk.Request{ID: r.ID, Received: r.Received, Cancels: r.Cancels, Pooled: r.IsPooled(),
-		Reply: desk.Reply{State: desk.ReplyManual, Declined: true}}
+func anonymous(r view.Request) view.Request {
+	return view.Request{ID: r.ID, Received: r.Received, Cancels: r.Cancels, Pooled: r.IsPooled(),
+		Reply: view.Reply{State: view.ReplyManual, Declined: true}}
 }
 
 // Share takes in the new copies, writes those that other sellers need, and erases the user's outdated ones. It reports
 // whether the book has changed. read runs a function on the node's event loop, and sign executes a command.
-func (b *Book) Share(read func(func(*desk.View)) error, sign func(wish.Command) error) (changed bool, err error) {
+func (b *Book) Share(read func(func(*view.View)) error, sign func(command.Command) error) (changed bool, err error) {
 	b.sharing.Lock()
 	defer b.sharing.Unlock()
 	for range maxPasses {
@@ -104,13 +105,13 @@ type sharing struct {
 	book    *Book
 	entries map[record.ID]entry
 	opened  map[record.ID]sharedRequest // by document
-	due     []wish.Command              // valid only if nothing was opened
+	due     []command.Command           // valid only if nothing was opened
 
 	blind bool // whether this device cannot open a copy that it wrote, and so would write it again
 }
 
 // read opens the new copies or, if there are none, decides which to write and erase. It waits for no file.
-func (s *sharing) read(v *desk.View) {
+func (s *sharing) read(v *view.View) {
 	if v.State == nil || !v.State.People.Has(member.SealedTexts) {
 		return
 	}
@@ -134,15 +135,15 @@ func (s *sharing) read(v *desk.View) {
 		if before, ok := shared[id]; !ok || before < c.Revision {
 			shared[id] = c.Revision
 		}
-		if author.ID == v.Me.ID && (c.Revision < e.Revision || (c.Named && e.Customer == desk.Customer{}) ||
+		if author.ID == v.Me.ID && (c.Revision < e.Revision || (c.Named && e.Customer == view.Customer{}) ||
 			isExpired(v.State, e.Request, v.Now)) {
-			s.due = append(s.due, wish.EraseRequest(t.ID))
+			s.due = append(s.due, sales.EraseRequest(t.ID))
 		}
 	}
 	if len(s.opened) > 0 || len(s.entries) == 0 || s.blind {
 		return
 	}
-	sellers, own := v.SellersDevices(record.ID{}), v.SellersDevices(v.Me.ID)
+	sellers, own := sales.SellersDevices(v, record.ID{}), sales.SellersDevices(v, v.Me.ID)
 	for id, e := range s.entries {
 		if revision, ok := shared[id]; ok && revision >= e.Revision {
 			continue
@@ -152,13 +153,13 @@ func (s *sharing) read(v *desk.View) {
 			to.Roles, devices = []sealed.Role{{Name: sale.Sellers}}, sellers
 		}
 		if len(s.due) < maxOpened && e.isNeededBy(v, devices) {
-			s.due = append(s.due, wish.CopyRequest(to, e.pack()))
+			s.due = append(s.due, sales.CopyRequest(to, e.pack()))
 		}
 	}
 }
 
 // open decrypts a copy that the book does not know, if the user has its key.
-func (s *sharing) open(v *desk.View, t sealed.Text, author member.Member) {
+func (s *sharing) open(v *view.View, t sealed.Text, author member.Member) {
 	if _, useless := s.book.useless.Load(t.ID); useless || len(s.opened) == maxOpened || !v.Reads(t) {
 		return
 	}
@@ -176,10 +177,10 @@ func (s *sharing) open(v *desk.View, t sealed.Text, author member.Member) {
 	if !mine && (!people.MayBuy(author) || x.Own) {
 		c.Revision = unvouched
 	}
-	nameless, stale := c.Customer == desk.Customer{}, err != nil || isExpired(v.State, c.Request, v.Now)
+	nameless, stale := c.Customer == view.Customer{}, err != nil || isExpired(v.State, c.Request, v.Now)
 	switch {
 	case stale && mine:
-		s.due = append(s.due, wish.EraseRequest(t.ID))
+		s.due = append(s.due, sales.EraseRequest(t.ID))
 	case stale, c.Revision == unvouched && (nameless || (x.By != author.ID && !sale.MaySell(people, author))),
 		nameless && sold && !c.Purged && !mine: // it was accepted after all
 		s.book.useless.Store(t.ID, true)
@@ -190,7 +191,7 @@ func (s *sharing) open(v *desk.View, t sealed.Text, author member.Member) {
 
 // isNeededBy reports whether one of the sellers' devices may lack the present revision of e. The host offers a request
 // to its readers until someone answers it, so that unwanted orders normally reach no record.
-func (e entry) isNeededBy(v *desk.View, devices []record.Key) bool {
+func (e entry) isNeededBy(v *view.View, devices []record.Key) bool {
 	x, sold := v.State.Sales.BySource(e.ID)
 	switch {
 	case isExpired(v.State, e.Request, v.Now):
@@ -215,7 +216,7 @@ func (s *sharing) store() (err error) {
 	defer b.mu.Unlock()
 	for doc, c := range s.opened {
 		e, known := b.entries[c.ID]
-		named := c.Customer != desk.Customer{}
+		named := c.Customer != view.Customer{}
 		switch {
 		case !known, c.Revision > e.Revision && (!named || e.Reply.Declined || e.Revision == unvouched):
 			e.Request = c.Request

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/rules/sale"
 	"coop/crdt/rules/sealed"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 func longestOrder() (e entry) {
@@ -17,7 +17,7 @@ func longestOrder() (e entry) {
 	e.Customer.Name = "Zoë O'Neill"
 	for i := range int64(sale.MaxLines) {
 		e.Customer.Note += noise(-i)[:10]
-		e.Items = append(e.Items, desk.SaleItem{Product: noise(i)[:16], Quantity: i, Seen: desk.SeenItem{
+		e.Items = append(e.Items, view.SaleItem{Product: noise(i)[:16], Quantity: i, Seen: view.SeenItem{
 			Title: noise(i)[16:41], Priced: true, Price: 37 * i, Charge: 37 * i * i, Unit: "euro", Per: 1,
 			Order: ledger.PartyOf(i % 3), Code: fmt.Sprint(7919 * i), Size: "500 g",
 		}})

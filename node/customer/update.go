@@ -3,7 +3,8 @@ package customer
 import (
 	"coop/crdt/coop"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 // maxUpdates is how many emails can follow the first answer to a request.
@@ -12,7 +13,7 @@ const maxUpdates = 5
 // An Update asks the host to tell a customer that their sale has changed. The host words it from its own records.
 type Update struct {
 	ID       record.ID `json:"id"`    // of the request
-	Stage    string    `json:"stage"` // see [desk.Outlook.Stage]
+	Stage    string    `json:"stage"` // see [sales.Outlook.Stage]
 	To       string    `json:"to"`
 	Language string    `json:"language"`
 	Receipt  string    `json:"receipt"`         // its key
@@ -30,9 +31,9 @@ func (m *Mailbox) WordUpdatesWith(word func(Update) (Letter, bool)) { m.word = w
 
 // nextUpdate returns a change of a committed sale of which its customer has not been told, or nil.
 func (b *Book) nextUpdate(s *coop.State) *Update {
-	outlook := desk.NewOutlook(s.Committed)
+	outlook := sales.NewOutlook(s.Committed)
 	for _, r := range b.All() {
-		if r.Reply.State != desk.ReplyEmailed || r.Reply.Stage == "" {
+		if r.Reply.State != view.ReplyEmailed || r.Reply.Stage == "" {
 			continue
 		}
 		if stage := outlook.Stage(r.ID); stage != "" && stage != r.Reply.Stage {
@@ -49,7 +50,7 @@ func (b *Book) rewording(s *coop.State, l *Letter) *Update {
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	r, stage := b.entries[l.ID], desk.NewOutlook(s.Committed).Stage(l.ID)
+	r, stage := b.entries[l.ID], sales.NewOutlook(s.Committed).Stage(l.ID)
 	if stage == "" || r.Reply.Declined || r.Customer.Contact == "" {
 		return nil
 	}
@@ -62,9 +63,9 @@ func (b *Book) noteUpdate(u Update, result string) error {
 	if !ok || result == updateLater {
 		return nil
 	}
-	e.Reply.Stage, e.Reply.State = u.Stage, desk.ReplyEmailed
+	e.Reply.Stage, e.Reply.State = u.Stage, view.ReplyEmailed
 	if result != updateEmailed {
-		e.Reply.State = desk.ReplyManual
+		e.Reply.State = view.ReplyManual
 	}
 	return b.put(e)
 }

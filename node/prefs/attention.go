@@ -10,8 +10,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service"
 	"coop/node/store"
+	"coop/node/view"
 )
 
 const (
@@ -32,7 +33,7 @@ var Names = []string{hiddenName, seenName, threadsName, searchesName, readMarksN
 
 // A Loop runs a function with a view in the node's event loop, and returns when
 // its effects are durable. It fails if the node has no co-op to show.
-type Loop func(context.Context, func(*desk.View) error) error
+type Loop func(context.Context, func(*view.View) error) error
 
 // Prefs holds the preferences of one user. Its methods are safe for
 // concurrent use unless they say otherwise. Its slices are replaced, never
@@ -43,11 +44,11 @@ type Prefs struct {
 	changed func()
 
 	hidden    []record.ID
-	seen      desk.Seen
-	threads   []desk.Thread
+	seen      view.Seen
+	threads   []view.Thread
 	dismissed []record.ID
-	searches  []desk.Search
-	readMarks []desk.ReadMark
+	searches  []view.Search
+	readMarks []view.ReadMark
 }
 
 // Read loads the preferences from s. The function news is called when pages
@@ -69,7 +70,7 @@ func (a *Prefs) Hidden() []record.ID { return a.hidden }
 
 // Lay copies the preferences into a view. It may only be called from the event
 // loop.
-func (a *Prefs) Lay(h *desk.Local) {
+func (a *Prefs) Lay(h *view.Local) {
 	h.Hidden = a.hidden
 	h.Seen = a.seen
 	h.Threads = a.threads
@@ -80,8 +81,8 @@ func (a *Prefs) Lay(h *desk.Local) {
 // Hide hides the listing or comment named by typed on this device, or shows it
 // again if hide is false.
 func (a *Prefs) Hide(ctx context.Context, typed string, hide bool) error {
-	return a.do(ctx, func(v *desk.View) error {
-		id, err := desk.FindContent(v.State, typed)
+	return a.do(ctx, func(v *view.View) error {
+		id, err := view.FindContent(v.State, typed)
 		if err != nil {
 			return err
 		}
@@ -111,12 +112,12 @@ func (a *Prefs) Hide(ctx context.Context, typed string, hide bool) error {
 // Saw marks the first place records, in this node's order of admission, as seen.
 // Zero marks all of them.
 func (a *Prefs) Saw(ctx context.Context, place int) error {
-	return a.do(ctx, func(v *desk.View) error {
+	return a.do(ctx, func(v *view.View) error {
 		held := a.store.Count() // later positions may hold other records after a crash
 		if place <= 0 || place > held {
 			place = held
 		}
-		seen := desk.Seen{Place: max(place, a.seen.Place), Time: v.Now.UnixMilli()}
+		seen := view.Seen{Place: max(place, a.seen.Place), Time: v.Now.UnixMilli()}
 		if err := a.store.SetSmall(seenName, record.Marshal(seen)); err != nil {
 			return err
 		}
@@ -130,25 +131,25 @@ func (a *Prefs) Saw(ctx context.Context, place int) error {
 // for every comment, "quiet" for none, or "normal" for those that concern the
 // user.
 func (a *Prefs) Hear(ctx context.Context, typed, how string) error {
-	return a.hear(ctx, how, func(v *desk.View) (record.ID, error) { return desk.FindAbout(v.State, typed) })
+	return a.hear(ctx, how, func(v *view.View) (record.ID, error) { return view.FindAbout(v.State, typed) })
 }
 
-func (a *Prefs) hear(ctx context.Context, how string, find func(*desk.View) (record.ID, error)) error {
-	return a.do(ctx, func(v *desk.View) error {
+func (a *Prefs) hear(ctx context.Context, how string, find func(*view.View) (record.ID, error)) error {
+	return a.do(ctx, func(v *view.View) error {
 		id, err := find(v)
 		if err != nil {
 			return err
 		}
-		threads := slices.DeleteFunc(slices.Clone(a.threads), func(t desk.Thread) bool { return t.ID == id })
+		threads := slices.DeleteFunc(slices.Clone(a.threads), func(t view.Thread) bool { return t.ID == id })
 		switch {
-		case !slices.Contains(desk.Loudness, how):
-			return reason.New("hear/how", how, desk.Loudness)
-		case how == desk.Normal:
+		case !slices.Contains(view.Loudness, how):
+			return reason.New("hear/how", how, view.Loudness)
+		case how == view.Normal:
 		case len(threads) >= maxThreads:
 			return reason.New("hear/many", maxThreads)
 		default:
-			threads = append(threads, desk.Thread{ID: id, Loud: how == desk.Loud})
-			slices.SortFunc(threads, func(a, b desk.Thread) int { return a.ID.Compare(b.ID) })
+			threads = append(threads, view.Thread{ID: id, Loud: how == view.Loud})
+			slices.SortFunc(threads, func(a, b view.Thread) int { return a.ID.Compare(b.ID) })
 		}
 		if err := a.store.SetSmall(threadsName, record.Marshal(threads)); err != nil {
 			return err
@@ -161,8 +162,8 @@ func (a *Prefs) hear(ctx context.Context, how string, find func(*desk.View) (rec
 
 // Dismiss removes the task named by typed from the user's list on this device.
 func (a *Prefs) Dismiss(ctx context.Context, typed string) error {
-	return a.do(ctx, func(v *desk.View) error {
-		ids, err := v.WithDismissed(typed)
+	return a.do(ctx, func(v *view.View) error {
+		ids, err := service.WithDismissed(v, typed)
 		if err != nil {
 			return err
 		}

@@ -5,23 +5,24 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/messages"
+	"coop/node/view"
 )
 
 const readMarksName = "messages-read"
 
 // ReadMessages marks the user's conversation with a person as read on this device.
 func (a *Prefs) ReadMessages(ctx context.Context, who string) error {
-	return a.do(ctx, func(v *desk.View) error {
+	return a.do(ctx, func(v *view.View) error {
 		with, err := v.FindPerson(who)
 		if err != nil {
 			return err
 		}
-		n, mark := v.Unread(with.ID)
+		n, mark := messages.Unread(v, with.ID)
 		if n == 0 {
 			return nil
 		}
-		marks := slices.DeleteFunc(slices.Clone(a.readMarks), func(r desk.ReadMark) bool { return r.With == with.ID })
+		marks := slices.DeleteFunc(slices.Clone(a.readMarks), func(r view.ReadMark) bool { return r.With == with.ID })
 		marks = append(marks[max(0, len(marks)-maxReadMarks+1):], mark)
 		if err := a.store.SetSmall(readMarksName, record.Marshal(marks)); err != nil {
 			return err
@@ -34,12 +35,12 @@ func (a *Prefs) ReadMessages(ctx context.Context, who string) error {
 
 // MuteMessages keeps a person's messages off Home and out of the reminders, or ends that. They are not told.
 func (a *Prefs) MuteMessages(ctx context.Context, who string, mute bool) error {
-	how := desk.Normal
+	how := view.Normal
 	if mute {
-		how = desk.Quiet
+		how = view.Quiet
 	}
-	return a.hear(ctx, how, func(v *desk.View) (record.ID, error) {
-		with, err := desk.FindMember(v.State, who)
-		return desk.ConversationThread(with.ID), err
+	return a.hear(ctx, how, func(v *view.View) (record.ID, error) {
+		with, err := view.FindMember(v.State, who)
+		return messages.ConversationThread(with.ID), err
 	})
 }

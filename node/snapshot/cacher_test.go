@@ -17,12 +17,13 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/node/snapshot"
 	"coop/node/snapshot/internal/heaplimit"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 // step is the number of records that the heap may hold in these tests.
@@ -42,19 +43,19 @@ type past struct {
 func newHistory(t *testing.T, text string) (p past) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	id, _ := ana.Offers("Quinces")
-	p.erased = nodetest.Ask(ana, func(v *desk.View) *record.Record {
+	p.erased = nodetest.Ask(ana, func(v *view.View) *record.Record {
 		ref, _ := v.Coop.History().Find(id)
 		return v.Load(ref)
 	})
 	for i := range 5 * step / 2 {
-		ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
-		ana.Does(wish.OpenProposal{Title: "Flour"})
+		ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
+		ana.Does(decide.OpenProposal{Title: "Flour"})
 	}
-	ana.Does(wish.Erase{ID: id.String()})
+	ana.Does(market.Erase{ID: id.String()})
 	nodetest.AwaitSame(ana, others[0])
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, others[0])
-	ana.Does(wish.OpenProposal{Title: "Salt"})
-	ana.Await("an anchor", func(v *desk.View) bool {
+	ana.Does(decide.OpenProposal{Title: "Salt"})
+	ana.Await("an anchor", func(v *view.View) bool {
 		return len(v.State.Epochs) == 2 && len(ana.DataDir.Secrets().Kept.Anchors) == 1
 	})
 	others[0].Close()

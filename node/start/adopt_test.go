@@ -7,9 +7,11 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 func TestNewCoopHasLatestRules(t *testing.T) {
@@ -18,15 +20,15 @@ func TestNewCoopHasLatestRules(t *testing.T) {
 		t.Errorf("the confirmed rules are version %d", got)
 	}
 	for _, p := range v.State.Proposals.Proposals.All() {
-		if !desk.PartOfFounding(v.State, p) {
+		if !view.PartOfFounding(v.State, p) {
 			t.Errorf("%q is not recognized as part of the founding", p.Title)
 		}
 	}
 }
 
 func offersUpgrade(h *nodetest.House) bool {
-	return nodetest.Ask(h, func(v *desk.View) bool {
-		return slices.ContainsFunc(v.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskUpgrade })
+	return nodetest.Ask(h, func(v *view.View) bool {
+		return slices.ContainsFunc(service.Tasks(v), func(l view.TaskList) bool { return l.Kind == computer.TaskUpgrade })
 	})
 }
 
@@ -39,16 +41,16 @@ func TestUpgradeIsOfferedOnceTellerAnnouncesIt(t *testing.T) {
 	if v.State.Records != 1 || v.State.People.Rules != 1 || !offersUpgrade(ana) {
 		t.Fatalf("%d records, rules %d, offered: %v", v.State.Records, v.State.People.Rules, offersUpgrade(ana))
 	}
-	ana.Refuses(wish.OpenProposal{Title: "A buyer", Effects: []string{"office:Ana,buyer"}}, "rules/upgrade-first")
-	nodetest.Refuse(t, nodetest.Ask(ana, func(v *desk.View) error {
-		return (&desk.View{Coop: v.Coop, State: v.State}).CheckUpgrade(2) // as another computer sees it
+	ana.Refuses(decide.OpenProposal{Title: "A buyer", Effects: []string{"office:Ana,buyer"}}, "rules/upgrade-first")
+	nodetest.Refuse(t, nodetest.Ask(ana, func(v *view.View) error {
+		return (&view.View{Coop: v.Coop, State: v.State}).CheckUpgrade(2) // as another computer sees it
 	}), "rules/tellers-behind")
 
 	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
 	street.Meet(ana, bo)
 	bo.Await("joined", nodetest.Joined)
-	ana.Votes(ana.Does(nodetest.AsEarlierRelease(wish.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}})), "yes")
-	bo.Await("is a member and has the announcement", func(v *desk.View) bool { return v.Me.Full() })
+	ana.Votes(ana.Does(nodetest.AsEarlierRelease(decide.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}})), "yes")
+	bo.Await("is a member and has the announcement", func(v *view.View) bool { return v.Me.Full() })
 	nodetest.AwaitSame(ana, bo)
 	if !offersUpgrade(bo) {
 		t.Error("Bo is not offered the upgrade")

@@ -19,8 +19,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/iso4217"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // FoundAs is the user's input for creating a co-op.
@@ -39,8 +40,8 @@ type FoundAs struct {
 
 // CheckRules returns an error unless a new co-op can work under a version of the rules, where 0 means the latest.
 func CheckRules(version int64) error {
-	if version != 0 && (version < desk.WorkingRules || version > member.Rules) {
-		return reason.New("rules/not-for-new-coops", version, desk.WorkingRules, member.Rules)
+	if version != 0 && (version < view.WorkingRules || version > member.Rules) {
+		return reason.New("rules/not-for-new-coops", version, view.WorkingRules, member.Rules)
 	}
 	return nil
 }
@@ -76,7 +77,7 @@ func Found(
 	terms := member.Founding{Name: in.Name, Purpose: in.Purpose, Units: units, Bylaws: template.bylawsFor(units)}
 	chosen := map[string]bool{}
 	for _, typed := range in.Bylaws {
-		clause, err := desk.ReadClause(typed)
+		clause, err := decide.ReadClause(typed)
 		if err != nil {
 			return "", err
 		}

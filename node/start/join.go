@@ -8,9 +8,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/sync/fromhome/phoneaddr"
 )
 
@@ -245,7 +245,7 @@ func rejoin(dataDir *keys.DataDir, s *store.Store, in JoinAs, now time.Time) err
 // it. An expelled person receives no record of the expulsion, only a refused
 // handshake, or sync files that do not open. So such a folder may rejoin if the user
 // types the recovery phrase.
-func checkRejoin(dataDir *keys.DataDir, v *desk.View, me member.Member, in JoinAs) error {
+func checkRejoin(dataDir *keys.DataDir, v *view.View, me member.Member, in JoinAs) error {
 	committed, _ := v.State.Committed.People.Members.Get(me.ID)
 	_, out := v.State.People.Author(v.Device)
 	switch {

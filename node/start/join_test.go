@@ -8,17 +8,18 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/computer"
+	"coop/node/service/people"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
 func timeOf(year int) time.Time { return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC) }
 
 // knowsWaitReason reports whether a peer has told the newcomer why admission is pending.
-func knowsWaitReason(v *desk.View) bool { return v.Waits != nil }
+func knowsWaitReason(v *view.View) bool { return v.Waits != nil }
 
 // TestExpiredCodeAdmitsNobody checks that no node admits automatically with an expired code, and that a
 // newcomer whose clock shows the expiry does not try it.
@@ -29,15 +30,15 @@ func TestExpiredCodeAdmitsNobody(t *testing.T) {
 	bo := nodetest.Join(t, street, code, "Bo")
 	ana.Sleep(2 * time.Hour)
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(v *desk.View) bool {
-		requests, _ := v.AwaitingAdmission()
+	ana.Await("Bo at the door", func(v *view.View) bool {
+		requests, _ := people.AwaitingAdmission(v)
 		return len(v.PendingJoins()) == 1 && len(requests) == 1
 	})
 	if nodetest.Joined(bo.See()) {
 		t.Fatal("Bo was admitted by a code that has ended")
 	}
-	ana.Refuses(wish.Admit{Who: "Zoe"}, "card/none", "Zoe")
-	ana.Does(wish.Admit{Who: "Bo"}) // a membership admin may approve explicitly
+	ana.Refuses(people.Admit{Who: "Zoe"}, "card/none", "Zoe")
+	ana.Does(people.Admit{Who: "Bo"}) // a membership admin may approve explicitly
 	bo.Await("joined", nodetest.Joined)
 
 	_, err := start.Join(bo.DataDir, start.JoinAs{Code: code, As: "Bo"}, ana.Now())
@@ -56,14 +57,14 @@ func TestSecondCodeKeepsNewcomersKeys(t *testing.T) {
 	bo, cleo := nodetest.Join(t, street, first, "Bo"), nodetest.Join(t, street, first, "Cleo")
 	ana.Sleep(2 * time.Hour)
 	street.Meet(ana, bo)
-	bo.Await("a reason to wait", func(v *desk.View) bool { return nodetest.Says(v.Waits, "sponsor") })
+	bo.Await("a reason to wait", func(v *view.View) bool { return nodetest.Says(v.Waits, "sponsor") })
 	street.Part(bo)
 	if bo.Reopen(); !nodetest.Says(bo.See().Waits, "sponsor") {
 		t.Errorf("after a restart Bo waits for %v", bo.See().Waits)
 	}
-	ana.Does(wish.Admit{Who: "Bo"}) // Bo does not learn of this
+	ana.Does(people.Admit{Who: "Bo"}) // Bo does not learn of this
 	street.Meet(ana, cleo)
-	cleo.Await("a closed door", func(v *desk.View) bool { return nodetest.Says(v.ShutOut, "used-up") })
+	cleo.Await("a closed door", func(v *view.View) bool { return nodetest.Says(v.ShutOut, "used-up") })
 
 	invited, err := ana.Invite(t.Context(), 2, 0, false)
 	if err != nil {
@@ -122,20 +123,20 @@ func TestManualApprovalUsesSecondCode(t *testing.T) {
 		ana.Sleep(2 * time.Hour)
 		pending := func(h *nodetest.House) {
 			street.Meet(h, bo)
-			h.Await("Bo at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 && len(v.Peers) > 1 })
+			h.Await("Bo at the door", func(v *view.View) bool { return len(v.PendingJoins()) == 1 && len(v.Peers) > 1 })
 			bo.Await("a reason to wait", knowsWaitReason)
 		}
 		if carried {
 			pending(chi)
-			chi.Does(wish.Admit{Who: "Bo"})
-			ana.Await("the card", func(v *desk.View) bool { return v.State.People.Carried.Len() == 1 })
+			chi.Does(people.Admit{Who: "Bo"})
+			ana.Await("the card", func(v *view.View) bool { return v.State.People.Carried.Len() == 1 })
 		} else {
 			pending(ana)
 		}
 		street.Part(bo)
 		street.Meet(ana, cleo)
-		ana.Await("Cleo at the door", func(*desk.View) bool {
-			_, err := ana.Do(t.Context(), wish.Admit{Who: "Cleo"})
+		ana.Await("Cleo at the door", func(*view.View) bool {
+			_, err := ana.Do(t.Context(), people.Admit{Who: "Cleo"})
 			return err == nil
 		})
 
@@ -144,7 +145,7 @@ func TestManualApprovalUsesSecondCode(t *testing.T) {
 		}
 		street.Meet(ana, bo)
 		bo.Await("a reason to wait", knowsWaitReason)
-		if _, err := ana.Do(t.Context(), wish.Admit{Who: "Bo"}); err != nil {
+		if _, err := ana.Do(t.Context(), people.Admit{Who: "Bo"}); err != nil {
 			t.Errorf("carried %v: with the second code: %v", carried, err)
 		}
 	}
@@ -172,8 +173,8 @@ func TestRecoveryPhraseAloneAddsComputer(t *testing.T) {
 	street.Part(table)
 	table.Reopen()
 	street.Meet(table, chi)
-	chi.Await("the desk is Bo's", func(v *desk.View) bool { return v.State.People.Stands(table.See().Device) })
-	table.Does(wish.RevokeDevice{Device: "laptop"})
+	chi.Await("the desk is Bo's", func(v *view.View) bool { return v.State.People.Stands(table.See().Device) })
+	table.Does(computer.RevokeDevice{Device: "laptop"})
 	street.Meet(ana, table)
 	nodetest.AwaitSame(ana, table, chi)
 	if n := len(ana.See().PendingJoins()); n > 0 {
@@ -187,7 +188,7 @@ func TestRecoveryPhraseAloneAddsComputer(t *testing.T) {
 	nodetest.Refuse(t, err, "join/words-of-another")
 	stranger := nodetest.Return(t, street, code, strings.Repeat("abandon ", 23)+"art", "x")
 	street.Meet(ana, stranger)
-	stranger.Await("a closed door", func(v *desk.View) bool { return nodetest.Says(v.ShutOut, replica.HandshakeUnknownCode) })
+	stranger.Await("a closed door", func(v *view.View) bool { return nodetest.Says(v.ShutOut, replica.HandshakeUnknownCode) })
 }
 
 // TestDebtorReturnsToSameAccount checks that someone who left in debt returns to the same account once a membership
@@ -202,21 +203,21 @@ func TestDebtorReturnsToSameAccount(t *testing.T) {
 	bo := nodetest.Join(t, street, invited.Code, "Bo")
 	street.Meet(ana, bo)
 	me, old := bo.Await("joined", nodetest.Joined).Me.ID, bo.Phrase()
-	bo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Bo left", func(v *desk.View) bool { m, _ := v.State.People.Members.Get(me); return m.Gone() })
+	bo.Does(people.Leave{Coop: "Willow Street"})
+	ana.Await("Bo left", func(v *view.View) bool { m, _ := v.State.People.Members.Get(me); return m.Gone() })
 	street.Part(bo)
 
 	back := nodetest.JoinWith(t, street, start.JoinAs{Code: invited.Code, As: "Robert", Device: "new desk", Kept: old})
 	street.Meet(ana, back)
-	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
-	wants := nodetest.Ask(ana, func(v *desk.View) string { return v.Wants(v.PendingJoins()[0]).Error() })
+	ana.Await("Bo at the door", func(v *view.View) bool { return len(v.PendingJoins()) == 1 })
+	wants := nodetest.Ask(ana, func(v *view.View) string { return people.Wants(v, v.PendingJoins()[0]).Error() })
 	wasHere := "newcomer/was-here(Robert, Bo, gone/left)"
 	if !strings.HasPrefix(wants, "newcomer/joins-doubted(Robert") || !strings.Contains(wants, wasHere) {
 		t.Errorf("Ana is told: %s", wants)
 	}
-	back.Await("a reason to wait", func(v *desk.View) bool { return nodetest.Says(v.Waits, replica.WaitByHand) })
-	ana.Refuses(wish.Admit{Who: "Robert"}, "newcomer/doubted", wasHere)
-	ana.Does(wish.Admit{Who: back.See().VerificationCode(), Sure: true})
+	back.Await("a reason to wait", func(v *view.View) bool { return nodetest.Says(v.Waits, replica.WaitByHand) })
+	ana.Refuses(people.Admit{Who: "Robert"}, "newcomer/doubted", wasHere)
+	ana.Does(people.Admit{Who: back.See().VerificationCode(), Sure: true})
 	if v := back.Await("joined", nodetest.Joined); v.Me.ID != me || v.Me.Status != member.StatusAssociate {
 		t.Errorf("Bo came back as %s, %s", v.Me.ID.Short(), v.Me.Status)
 	}
@@ -230,10 +231,10 @@ func TestFormerMemberRejoinsFromOldFolder(t *testing.T) {
 	bo, chi := others[0], others[1]
 	code, device, words := ana.Code(0), bo.See().Device, bo.Phrase()
 	street.Part(bo)
-	bo.Does(wish.Leave{Coop: "Willow Street"})
+	bo.Does(people.Leave{Coop: "Willow Street"})
 	nodetest.Refuse(t, bo.JoinAgain(code), "join/leaving-unheard", "Bo")
 	street.Meet(ana, bo)
-	bo.Await("a closed door", func(v *desk.View) bool { return v.ShutOut != nil })
+	bo.Await("a closed door", func(v *view.View) bool { return v.ShutOut != nil })
 
 	nodetest.Refuse(t, bo.JoinAgain(chi.DeviceCode(0)), "join/code-of-a-member", "Willow Street")
 	nodetest.Refuse(t, bo.JoinAgain(nodetest.Found(t, street, "Zoe").Code(0)), "join/other-coop")
@@ -246,8 +247,8 @@ func TestFormerMemberRejoinsFromOldFolder(t *testing.T) {
 		t.Errorf("Bo waits with the device of before (%t), or cannot read (%t)", v.Device == device, v.Known)
 	}
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
-	ana.Does(wish.Admit{Who: bo.See().VerificationCode(), Sure: true})
+	ana.Await("Bo at the door", func(v *view.View) bool { return len(v.PendingJoins()) == 1 })
+	ana.Does(people.Admit{Who: bo.See().VerificationCode(), Sure: true})
 	if v := bo.Await("joined", nodetest.Joined); v.Me.Name != "Bo" || v.Me.Status != member.StatusAssociate {
 		t.Errorf("Bo came back as %s, %s", v.Me.Name, v.Me.Status)
 	}

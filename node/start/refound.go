@@ -14,12 +14,12 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/outside"
 	"coop/node/photostore"
 	"coop/node/store"
 	"coop/node/successor"
+	"coop/node/view"
 )
 
 // Old is a predecessor co-op, as a data folder on this computer has it. The
@@ -66,7 +66,7 @@ func ReadOld(dataDir *keys.DataDir, s *store.Store, now time.Time) (*Old, error)
 	if err := old.identify(v.Device); err != nil {
 		return nil, err
 	}
-	old.texts = old.openProposalTexts(func(p proposal.Proposal) (string, error) { return desk.TextOf(v.Coop, p) })
+	old.texts = old.openProposalTexts(func(p proposal.Proposal) (string, error) { return view.TextOf(v.Coop, p) })
 	old.evidence, old.latest = v.Coop.Evidence(evidenceSubject), lastCommit(v.State, v.Coop.History())
 	return old, old.findAwaited(v.Load(0))
 }

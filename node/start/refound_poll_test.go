@@ -7,14 +7,14 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
+	"coop/node/service/decide"
 	"coop/node/successor"
-	"coop/node/wish"
 )
 
 func TestOtherTypesOfPollDoNotReturnAsYesNoVotes(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	ana.Does(wish.OpenProposal{Title: "Soup"})
-	ana.Votes(ana.Does(wish.OpenProposal{Title: "Shed", Type: "consent"}), "consent")
+	ana.Does(decide.OpenProposal{Title: "Soup"})
+	ana.Votes(ana.Does(decide.OpenProposal{Title: "Shed", Type: "consent"}), "consent")
 	v := ana.See()
 	from := successor.Source{State: v.State, Me: v.Me.ID, Text: func(proposal.Proposal) string { return "" }}
 	plan := successor.NewPlan(from, record.ID{1}, "Carried")
@@ -27,7 +27,7 @@ func TestSecretPollDoesNotReturnAsPublicVote(t *testing.T) {
 	tier.Long(t)
 	_, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	nodetest.Decide([]string{"trustees:Ana,Bo,Cy"}, append(rest, ana)...)
-	ana.Does(wish.OpenProposal{Title: "Soup", Secret: true})
+	ana.Does(decide.OpenProposal{Title: "Soup", Secret: true})
 	v := ana.See()
 	from := successor.Source{State: v.State, Me: v.Me.ID, Text: func(proposal.Proposal) string { return "" }}
 	if plan := successor.NewPlan(from, record.ID{1}, "Carried"); len(plan.Proposals) != 0 || len(plan.Lost) != 1 {

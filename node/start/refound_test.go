@@ -10,11 +10,12 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/node/start"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 func must[T any](t *testing.T) func(T, error) T {
@@ -43,16 +44,16 @@ func readOld(t *testing.T, h *nodetest.House) (*start.Old, error) {
 func TestDeviationsFromSuccessorTermsAreReported(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
-	bo.Does(wish.AcceptAlways{Max: "50"})
+	bo.Does(payments.AcceptAlways{Max: "50"})
 	nodetest.AwaitSame(ana, bo, cleo)
-	ana.Does(wish.Pay{Who: "Bo", Amount: "3"})
-	ana.Does(wish.Pay{Who: "Cleo", Amount: "1"}) // Cleo does not accept it
+	ana.Does(payments.Pay{Who: "Bo", Amount: "3"})
+	ana.Does(payments.Pay{Who: "Cleo", Amount: "1"}) // Cleo does not accept it
 	nodetest.AwaitSame(ana, bo, cleo)
-	cleo.Does(wish.Pay{Who: member.Treasury, Amount: "2"})
+	cleo.Does(payments.Pay{Who: member.Treasury, Amount: "2"})
 	nodetest.AwaitSame(ana, bo, cleo)
-	cleo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Cleo has left", func(v *desk.View) bool {
-		m, err := desk.FindMember(v.State, "Cleo")
+	cleo.Does(people.Leave{Coop: "Willow Street"})
+	ana.Await("Cleo has left", func(v *view.View) bool {
+		m, err := view.FindMember(v.State, "Cleo")
 		return err == nil && m.Gone()
 	})
 	nodetest.AwaitSame(ana, bo) // a member who has left may not receive the last records
@@ -117,7 +118,7 @@ func differences(t *testing.T, old *start.Old) {
 // TestNonMembersCannotFoundSuccessor checks that a former member or an unadmitted newcomer cannot found a successor.
 func TestNonMembersCannotFoundSuccessor(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
-	others[0].Does(wish.Leave{Coop: "Willow Street"})
+	others[0].Does(people.Leave{Coop: "Willow Street"})
 	_, err := readOld(t, others[0])
 	nodetest.Refuse(t, err, "refound/gone", "Bo, Willow Street")
 	_, err = readOld(t, nodetest.Join(t, nodetest.NewStreet(), ana.Code(0), "Chi"))

@@ -11,10 +11,10 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/backup"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 // TestRestoredFolderIsNewDevice checks that a restored folder is a new device, and that it and the original can both
@@ -36,7 +36,7 @@ func TestRestoredFolderIsNewDevice(t *testing.T) {
 			t.Error("a backup has a secret key in it")
 		}
 	}
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"}) // not in the backup
+	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"}) // not in the backup
 
 	phone := nodetest.Restore(t, street, kept, bo.Phrase(), "phone")
 	v := phone.Await("a computer of Bo's", nodetest.Joined)
@@ -46,14 +46,14 @@ func TestRestoredFolderIsNewDevice(t *testing.T) {
 	if len(v.Hidden) != 1 || v.Hidden[0] != bread || !v.HasPhoto(photos[0].Small) || !v.State.Listings.Has(soup) {
 		t.Errorf("hidden %v, a photo %t", v.Hidden, v.HasPhoto(photos[0].Small))
 	}
-	phone.Does(wish.Pay{Who: "Ana", Amount: "2", Unit: "hour"})
+	phone.Does(payments.Pay{Who: "Ana", Amount: "2", Unit: "hour"})
 	street.Meet(ana, bo, phone)
 	nodetest.AwaitSame(ana, bo, phone)
 	for _, h := range []*nodetest.House{bo, phone} {
-		h.Does(wish.Pay{Who: "Ana", Amount: "0.50", Unit: "hour"})
+		h.Does(payments.Pay{Who: "Ana", Amount: "0.50", Unit: "hour"})
 	}
 	nodetest.AwaitSame(ana, bo, phone)
-	if all := nodetest.Ask(ana, func(v *desk.View) int { _, of := v.Coop.Troubles(); return of }); all != 0 {
+	if all := nodetest.Ask(ana, func(v *view.View) int { _, of := v.Coop.Troubles(); return of }); all != 0 {
 		t.Errorf("%d troubles", all)
 	}
 	if me := ana.See().State.People; len(bo.See().Me.Devices) != 2 || me.Members.Len() != 2 {

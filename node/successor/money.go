@@ -9,19 +9,19 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/view"
 )
 
 // balanceTask signs nothing. It reports a person whose opening balances differ
 // from those that this folder computed.
 func balanceTask(who person) task {
-	return task{kind: KindBalance, name: who.Name, records: func(a *wish.Author) ([]wish.Unsigned, error) {
+	return task{kind: KindBalance, name: who.Name, records: func(a *command.Author) ([]command.Unsigned, error) {
 		return nil, checkOpening(a.View, who)
 	}}
 }
 
-func checkOpening(v *desk.View, who person) error {
+func checkOpening(v *view.View, who person) error {
 	var f member.FoundBody // the state machine has checked it
 	if err := record.Unmarshal(v.Load(0).Body, &f); err != nil {
 		return err
@@ -52,17 +52,17 @@ func formatBalances(people *member.State, balances []int64) string {
 func ruleTask(accepts []ledger.Accept) task {
 	return task{
 		kind:   KindRule,
-		isDone: func(a *wish.Author, s *coop.Acts) bool { return s.Ledger.Rules.Has(a.Me.ID) },
-		records: func(*wish.Author) ([]wish.Unsigned, error) {
+		isDone: func(a *command.Author, s *coop.Acts) bool { return s.Ledger.Rules.Has(a.Me.ID) },
+		records: func(*command.Author) ([]command.Unsigned, error) {
 			return unsignedRecord(ledger.KindRule, ledger.RuleBody{Accepts: accepts}), nil
 		},
 	}
 }
 
 // paymentTask repeats a pending payment or request. It is the nth with these terms.
-func (p *Plan) paymentTask(v *desk.View, pay payment, nth int) task {
+func (p *Plan) paymentTask(v *view.View, pay payment, nth int) task {
 	t := task{kind: KindPayment, name: describeAmount(v.State.People, pay.Amount, pay.Unit, pay.Note)}
-	t.isDone = func(a *wish.Author, s *coop.Acts) bool {
+	t.isDone = func(a *command.Author, s *coop.Acts) bool {
 		if !s.People.Members.Has(pay.Other) {
 			return false // and no scan is needed
 		}
@@ -74,7 +74,7 @@ func (p *Plan) paymentTask(v *desk.View, pay payment, nth int) task {
 		}
 		return n >= nth
 	}
-	t.records = func(a *wish.Author) ([]wish.Unsigned, error) {
+	t.records = func(a *command.Author) ([]command.Unsigned, error) {
 		if err := p.checkJoined(a.View, pay.Other); err != nil {
 			return nil, err
 		}

@@ -8,8 +8,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/view"
 )
 
 // TestPaymentIsNotPaidTwice checks that a pending payment is repeated only if the
@@ -24,11 +24,11 @@ func TestPaymentIsNotPaidTwice(t *testing.T) {
 		founding := record.Marshal(member.FoundBody{Terms: member.Founding{Opening: []member.Opening{
 			{Root: record.Key{1}, Balances: []int64{-counted}}, {Root: record.Key{2}, Balances: []int64{counted}},
 		}}})
-		v := &desk.View{
+		v := &view.View{
 			State: &coop.State{Acts: coop.Acts{People: people}}, Me: member.Member{ID: ana},
 			Load: func(history.Ref) *record.Record { return &record.Record{Body: founding} },
 		}
-		got, err := plan.paymentTask(v, payment{Other: bo, Unit: "hour", Amount: 3}, 1).records(wish.NewAuthor(v))
+		got, err := plan.paymentTask(v, payment{Other: bo, Unit: "hour", Amount: 3}, 1).records(service.NewAuthor(v))
 		if repeated := len(got) == 1; repeated != (counted == 0) || !repeated && !reason.Is(err, "carry/maybe-paid") {
 			t.Errorf("with %d counted: %d statements, %v", counted, len(got), err)
 		}

@@ -13,8 +13,8 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/view"
 )
 
 // motion is a proposal that its author's node opens in the successor, and this
@@ -133,7 +133,7 @@ func sameEffects(a, b []proposal.Effect) bool {
 // mayVote reports whether this node still has to cast its person's vote. It never
 // votes on a proposal that differs from the plan, or that was opened twice: that
 // could grant a budget line twice, or undo a later decision.
-func (m motion) mayVote(a *wish.Author, s *coop.Acts, found []proposal.Proposal) bool {
+func (m motion) mayVote(a *command.Author, s *coop.Acts, found []proposal.Proposal) bool {
 	if m.Vote == "" || len(found) != 1 {
 		return false
 	}
@@ -141,7 +141,7 @@ func (m motion) mayVote(a *wish.Author, s *coop.Acts, found []proposal.Proposal)
 	if _, voted := s.Proposals.Voted(p.ID, a.Me.ID); voted || p.Status != proposal.StatusOpen {
 		return false
 	}
-	body, err := desk.TextOf(a.Coop, p)
+	body, err := view.TextOf(a.Coop, p)
 	return err == nil && body == m.Text && p.Rule == m.Rule && slices.Contains(p.Voters, a.Me.ID) &&
 		sameEffects(p.Effects, m.resolveEffects(s.People))
 }
@@ -155,11 +155,11 @@ func (m motion) isObsolete(people *member.State) bool {
 // the nth motion with this author and title.
 func (p *Plan) motionTask(kind string, m motion, nth int) task {
 	t := task{kind: kind, name: m.Title}
-	t.isDone = func(a *wish.Author, s *coop.Acts) bool {
+	t.isDone = func(a *command.Author, s *coop.Acts) bool {
 		found := m.find(s)
 		return m.isObsolete(s.People) || (len(found) >= nth && !m.mayVote(a, s, found))
 	}
-	t.records = func(a *wish.Author) ([]wish.Unsigned, error) {
+	t.records = func(a *command.Author) ([]command.Unsigned, error) {
 		if found := m.find(&a.State.Acts); len(found) >= nth {
 			return unsignedRecord(proposal.KindCast,
 				proposal.CastBody{Proposal: found[0].ID, Option: m.Vote, Reason: m.Reason}), nil
@@ -177,7 +177,7 @@ func (p *Plan) motionTask(kind string, m motion, nth int) task {
 }
 
 // open returns the statement that opens the motion with a new voting period.
-func (m motion) open(a *wish.Author) ([]wish.Unsigned, error) {
+func (m motion) open(a *command.Author) ([]command.Unsigned, error) {
 	if a.ClockBlocked {
 		return nil, a.Clock
 	}
@@ -200,5 +200,5 @@ func (m motion) open(a *wish.Author) ([]wish.Unsigned, error) {
 		b.Doc, b.Version = d.ID, a.Coop.Library().Version(d.ID)
 	}
 	kind, body, err := proposal.OpenRecord(people, a.Me.ID, b)
-	return []wish.Unsigned{{Kind: kind, Body: body}}, err
+	return []command.Unsigned{{Kind: kind, Body: body}}, err
 }

@@ -10,8 +10,8 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/view"
 )
 
 // TestVotesOnlyForWhatWasDecided checks which of the founder's proposals get an automatic vote.
@@ -43,7 +43,7 @@ func TestVotesOnlyForWhatWasDecided(t *testing.T) {
 			p.ID = record.ID{9, byte(i)}
 			s.Proposals.Proposals.Put(p.ID, p)
 		}
-		a := &wish.Author{View: &desk.View{Me: member.Member{ID: me}}}
+		a := &command.Author{View: &view.View{Me: member.Member{ID: me}}}
 		if got := m.mayVote(a, s, m.find(s)); got != c.want {
 			t.Errorf("%s: votes is %v, want %v", name, got, c.want)
 		}

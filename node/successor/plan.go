@@ -27,7 +27,7 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // Source is the predecessor as one data folder has it.
@@ -156,7 +156,7 @@ func (p planner) addBudgets() {
 		payee := p.person(p.ids[b.Line.Payee])
 		e := proposal.Effect{
 			Kind: proposal.EffectBudget, Member: payee.ID, Unit: b.Line.Unit, Amount: b.Left(),
-			Days: b.Line.PeriodDays, Text: desk.LinePurpose(decision, key.Line),
+			Days: b.Line.PeriodDays, Text: view.LinePurpose(decision, key.Line),
 		}
 		if b.Line.Instalments > 0 {
 			e.Parts = uint32(min(int64(b.Line.Instalments)-b.Part()+1, e.Amount))

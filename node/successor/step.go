@@ -11,8 +11,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/view"
 )
 
 // AwaitsAuthor is the reason code of a proposal that its author's node can open now.
@@ -27,15 +28,15 @@ type task struct {
 	kind, name string
 	// isDone reports whether the given state already has the task's result. It is
 	// nil for a document, whose statements are empty once it exists.
-	isDone func(*wish.Author, *coop.Acts) bool
+	isDone func(*command.Author, *coop.Acts) bool
 	// records returns the next records to sign, or the reason to wait.
-	records func(*wish.Author) ([]wish.Unsigned, error)
+	records func(*command.Author) ([]command.Unsigned, error)
 	// once marks a task that one successful write completes.
 	once bool
 }
 
-// Records implements [wish.Command].
-func (t task) Records(a *wish.Author) ([]wish.Unsigned, error) {
+// Records implements [command.Command].
+func (t task) Records(a *command.Author) ([]command.Unsigned, error) {
 	if t.isDone != nil && t.isDone(a, &a.State.Acts) {
 		return nil, nil
 	}
@@ -56,7 +57,7 @@ func Step(ctx context.Context, n *node.Node) ([]Item, error) {
 	for range maxPasses {
 		var ready map[string]task
 		var keys []string
-		if err := n.Read(ctx, func(v *desk.View) { keys, ready, finished = p.review(v) }); err != nil {
+		if err := n.Read(ctx, func(v *view.View) { keys, ready, finished = p.review(v) }); err != nil {
 			return nil, err
 		}
 		if !p.sign(ctx, n, keys, ready) {
@@ -75,7 +76,7 @@ func Step(ctx context.Context, n *node.Node) ([]Item, error) {
 // review sorts the tasks into done, waiting and ready, and returns the ready ones
 // with their keys in order. An operation is done only once it is committed, because
 // a pending one can still fail when it is ordered.
-func (p *Plan) review(v *desk.View) (keys []string, ready map[string]task, finished bool) {
+func (p *Plan) review(v *view.View) (keys []string, ready map[string]task, finished bool) {
 	if !v.Joined || v.State == nil || v.Me.ID == (record.ID{}) {
 		return nil, nil, false
 	}
@@ -85,7 +86,7 @@ func (p *Plan) review(v *desk.View) (keys []string, ready map[string]task, finis
 		return nil, nil, false
 	}
 	p.rescale(v.State.People)
-	a, ready, finished := wish.NewAuthor(v), map[string]task{}, true
+	a, ready, finished := service.NewAuthor(v), map[string]task{}, true
 	for i, t := range p.tasks(v) {
 		key := fmt.Sprintf("%s/%d", t.kind, i)
 		if p.Done[key] {
@@ -131,7 +132,7 @@ func (p *Plan) wait(t task, why error) {
 
 // tasks lists all tasks. Their positions are their keys, so the list depends only
 // on the plan and on who founded the successor.
-func (p *Plan) tasks(v *desk.View) (all []task) {
+func (p *Plan) tasks(v *view.View) (all []task) {
 	for _, who := range p.People {
 		all = append(all, balanceTask(who))
 	}
@@ -161,7 +162,7 @@ func (p *Plan) tasks(v *desk.View) (all []task) {
 }
 
 // checkJoined returns the reason to wait unless all these people have joined.
-func (p *Plan) checkJoined(v *desk.View, ids ...record.ID) error {
+func (p *Plan) checkJoined(v *view.View, ids ...record.ID) error {
 	var names []string
 	for _, who := range p.People {
 		if slices.Contains(ids, who.ID) && !v.State.People.Members.Has(who.ID) {
@@ -175,6 +176,6 @@ func (p *Plan) checkJoined(v *desk.View, ids ...record.ID) error {
 	return nil
 }
 
-func unsignedRecord(kind string, body any) []wish.Unsigned {
-	return []wish.Unsigned{{Kind: kind, Body: record.Marshal(body)}}
+func unsignedRecord(kind string, body any) []command.Unsigned {
+	return []command.Unsigned{{Kind: kind, Body: record.Marshal(body)}}
 }

@@ -8,14 +8,13 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/allowance"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 // allowanceCommands lists the commands for buyers' allowances.
 var allowanceCommands = []CommandSpec{
-	declareCommand[wish.ApproveCosts]("approve-costs", "approve what buyers have cost the co-op, as a second signer"),
-	declareCommand[wish.DeclineCost]("decline-cost", "decline a cost that exceeds a buyer's allowance"),
+	declareCommand[orders.ApproveCosts]("approve-costs", "approve what buyers have cost the co-op, as a second signer"),
+	declareCommand[orders.DeclineCost]("decline-cost", "decline a cost that exceeds a buyer's allowance"),
 }
 
 // CostsRoute is the endpoint for buyers' allowances.
@@ -70,7 +69,7 @@ type (
 
 func (pr *Presenter) costs(q CostsRequest) (out CostsResponse, err error) {
 	newestFirst := func(a, b allowance.Cost) int { return cmp.Compare(b.Rank, a.Rank) }
-	page, err := newPager(q.Page, newestFirst, findIn(pr, desk.FindCost))
+	page, err := newPager(q.Page, newestFirst, findIn(pr, orders.FindCost))
 	if err != nil {
 		return out, err
 	}
@@ -92,7 +91,8 @@ func (pr *Presenter) costs(q CostsRequest) (out CostsResponse, err error) {
 func costRow(pr *Presenter, reviewers allowance.Reviewers, c allowance.Cost) Cost {
 	committed, _ := pr.State.Committed.Allowances.Costs.Get(c.ID)
 	out := Cost{
-		ID: c.ID, By: pr.who(c.By), Time: time.UnixMilli(c.Time).UTC(), What: pr.localize(pr.CostPurpose(c)),
+		ID: c.ID, By: pr.who(c.By), Time: time.UnixMilli(c.Time).UTC(),
+		What:  pr.localize(orders.CostPurpose(pr.View, c)),
 		About: pr.item(c.Cause), Fund: pr.who(c.Fund), To: pr.who(c.To), Amount: pr.amount(c.Amount,
 			c.Unit), Unit: c.Unit,
 		Status: string(c.Status), Answer: c.Answer, Committed: committed.Status == c.Status,
@@ -102,7 +102,7 @@ func costRow(pr *Presenter, reviewers allowance.Reviewers, c allowance.Cost) Cos
 	if c.To == (record.ID{}) { // the customer of a sale has no name
 		out.To = Who{}
 	}
-	if n := desk.TakenBack(pr.State, c); n > 0 {
+	if n := orders.TakenBack(pr.State, c); n > 0 {
 		out.Remaining = pr.amount(c.Amount-n, c.Unit)
 	}
 	out.Reviewer = pr.optionalWho(c.Reviewer)
@@ -127,7 +127,7 @@ func spendingAllowances(pr *Presenter) []SpendingAllowance {
 	return all
 }
 
-// WouldWait is [desk.View.AllowanceWarning] in the user's language.
+// WouldWait is [orders.AllowanceWarning] in the user's language.
 func (pr *Presenter) WouldWait(unit string, amount int64) *Localized {
-	return pr.localize(pr.AllowanceWarning(unit, amount))
+	return pr.localize(orders.AllowanceWarning(pr.View, unit, amount))
 }

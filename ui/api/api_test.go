@@ -22,8 +22,12 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -75,16 +79,16 @@ func startPairOn(t *testing.T, street *nodetest.Street) (ana, bo *handlerEntry) 
 	}
 	b := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(a, b)
-	b.Await("joined", func(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} })
+	b.Await("joined", func(v *view.View) bool { return v.Joined && v.Me.ID != record.ID{} })
 	ana, bo = serve(t, a), serve(t, b)
-	id := ana.do(t, wish.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}})
-	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
+	id := ana.do(t, decide.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}})
+	ana.do(t, decide.Vote{Proposal: id, Option: "yes"})
 	nodetest.AwaitSame(a, b)
 	return ana, bo
 }
 
 // do runs a command that must create a record, and returns its ID.
-func (s *handlerEntry) do(t *testing.T, cmd wish.Command) string {
+func (s *handlerEntry) do(t *testing.T, cmd command.Command) string {
 	t.Helper()
 	m, err := s.client.Do(t.Context(), cmd)
 	if err != nil {
@@ -282,7 +286,7 @@ func TestEveryRouteAnswers(t *testing.T) {
 	if invite.Uses != 3 || !strings.HasPrefix(invite.Code, "coop1") {
 		t.Errorf("invite: got %+v", invite)
 	}
-	ana.do(t, wish.TakeBackInvite{Invite: invite.Code})
+	ana.do(t, people.TakeBackInvite{Invite: invite.Code})
 	if i := ask(t, ana, api.InvitesRoute, api.InvitesRequest{}).Invites; len(i) != 2 || i[0].State == i[1].State {
 		t.Errorf("invites: got %+v, want one used up and one taken back", i)
 	}
@@ -291,10 +295,10 @@ func TestEveryRouteAnswers(t *testing.T) {
 	}
 
 	say := func(s string) *string { return &s }
-	apples := ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: say("offer"), Title: say("Apples"), Price: say("2 hour/kg"), Tags: &[]string{"fruit"}}})
-	ana.do(t, wish.EditListing{ID: apples, Listing: wish.Listing{Text: say("red ones")}})
+	apples := ana.do(t, market.AddListing{Listing: market.Listing{Kind: say("offer"), Title: say("Apples"), Price: say("2 hour/kg"), Tags: &[]string{"fruit"}}})
+	ana.do(t, market.EditListing{ID: apples, Listing: market.Listing{Text: say("red ones")}})
 	same()
-	bo.do(t, wish.Comment{About: apples, Text: "how many?"})
+	bo.do(t, market.Comment{About: apples, Text: "how many?"})
 	same()
 	if !build.Default.CgoEnabled {
 		_, err := api.Call(t.Context(), ana.client, api.DocumentRoute, api.IDRequest{ID: apples})
@@ -312,15 +316,15 @@ func TestEveryRouteAnswers(t *testing.T) {
 		len(l.Comments) != 1 || l.Comments[0].Author.Name != "Bo" || l.Comments[0].Time == nil {
 		t.Errorf("listing: got %+v", l)
 	}
-	ana.do(t, wish.CloseListing{ID: apples})
+	ana.do(t, market.CloseListing{ID: apples})
 	if n := len(ask(t, ana, api.ListingsRoute, api.ListingsRequest{}).Listings); n != 0 {
 		t.Errorf("%d open listings, want 0", n)
 	}
 	if n := len(ask(t, ana, api.ListingsRoute, api.ListingsRequest{All: true, Mine: true, Search: "appl", Tag: "fruit", Kind: "offer", Owner: "Ana"}).Listings); n != 1 {
 		t.Errorf("%d of all listings found, want 1", n)
 	}
-	ana.do(t, wish.ReopenListing{ID: apples})
-	file := wish.Import{File: []byte("kind,title,price\noffer,Pears,1\nneed,Eggs,gift\n"), Unit: "hour"}
+	ana.do(t, market.ReopenListing{ID: apples})
+	file := market.Import{File: []byte("kind,title,price\noffer,Pears,1\nneed,Eggs,gift\n"), Unit: "hour"}
 	if look := ask(t, bo, api.ImportRoute, api.ImportRequest{Import: file, Look: true}); len(look.New) != 2 || look.IDs != nil {
 		t.Errorf("a look at an import: got %+v", look)
 	}
@@ -328,9 +332,9 @@ func TestEveryRouteAnswers(t *testing.T) {
 		t.Errorf("import: got %+v", made)
 	}
 
-	draft := ana.do(t, wish.DraftProposal{Title: "Tea", Text: "Let us drink tea."})
+	draft := ana.do(t, decide.DraftProposal{Title: "Tea", Text: "Let us drink tea."})
 	same()
-	bo.do(t, wish.EditText{Draft: draft, Text: "Let us drink green tea."})
+	bo.do(t, decide.EditText{Draft: draft, Text: "Let us drink green tea."})
 	same()
 	if d := ask(t, ana, api.DraftRoute, api.IDRequest{ID: draft}); d.Text != "Let us drink green tea." || d.Owner.Name != "Ana" {
 		t.Errorf("draft: got %+v", d)
@@ -338,14 +342,14 @@ func TestEveryRouteAnswers(t *testing.T) {
 	if d := ask(t, ana, api.DraftsRoute, api.DraftsRequest{}).Drafts; len(d) != 1 {
 		t.Errorf("got %d drafts", len(d))
 	}
-	tea := ana.do(t, wish.OpenProposal{Draft: draft, Effects: []string{"budget:Bo,4 hour,tea"}})
+	tea := ana.do(t, decide.OpenProposal{Draft: draft, Effects: []string{"budget:Bo,4 hour,tea"}})
 	same()
 	if open := ask(t, ana, api.ProposalsRoute, api.ProposalsRequest{Status: "open"}).Proposals; len(open) != 1 || open[0].ID.String() != tea {
 		t.Errorf("open proposals: got %+v", open)
 	}
-	bo.do(t, wish.Vote{Proposal: tea, Option: "yes", Reason: "thirst"})
+	bo.do(t, decide.Vote{Proposal: tea, Option: "yes", Reason: "thirst"})
 	same()
-	ana.do(t, wish.Vote{Proposal: tea, Option: "yes"})
+	ana.do(t, decide.Vote{Proposal: tea, Option: "yes"})
 	same()
 	p := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: tea})
 	if p.Status != "passed" || p.Text != "Let us drink green tea." || len(p.Votes) != 2 || p.Yes != 2 || !p.Committed ||
@@ -355,35 +359,35 @@ func TestEveryRouteAnswers(t *testing.T) {
 	if d := ask(t, bo, api.DraftRoute, api.IDRequest{ID: tea}); d.ID.String() != draft {
 		t.Errorf("the draft of a proposal: got %+v", d)
 	}
-	ana.do(t, wish.PayInstalment{Proposal: tea, Amount: "1", Overdraw: true})
-	poll := bo.do(t, wish.OpenProposal{Title: "Coffee?", Text: "Or not."})
+	ana.do(t, payments.PayInstalment{Proposal: tea, Amount: "1", Overdraw: true})
+	poll := bo.do(t, decide.OpenProposal{Title: "Coffee?", Text: "Or not."})
 	if d := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: poll}); d.Text != "Or not." {
 		t.Errorf("a proposal with a new text has %q", d.Text)
 	}
-	bo.do(t, wish.WithdrawProposal{Proposal: poll})
+	bo.do(t, decide.WithdrawProposal{Proposal: poll})
 
-	gift := bo.do(t, wish.Pay{Who: "Ana", Amount: "3", Note: "thanks"})
+	gift := bo.do(t, payments.Pay{Who: "Ana", Amount: "3", Note: "thanks"})
 	same()
-	if s := ask(t, ana, api.StatusRoute, api.StatusRequest{}); len(s.TasksOf(desk.TaskConfirm)) != 1 || s.TasksOf(desk.TaskConfirm)[0].Payment.ID.String() != gift {
-		t.Errorf("to confirm: got %+v", s.TasksOf(desk.TaskConfirm))
+	if s := ask(t, ana, api.StatusRoute, api.StatusRequest{}); len(s.TasksOf(payments.TaskConfirm)) != 1 || s.TasksOf(payments.TaskConfirm)[0].Payment.ID.String() != gift {
+		t.Errorf("to confirm: got %+v", s.TasksOf(payments.TaskConfirm))
 	}
-	if m, err := ana.client.Do(t.Context(), wish.Accept{Payment: gift, Note: "welcome"}); err != nil || m.Payment == nil || m.Payment.Amount != "3.00" {
+	if m, err := ana.client.Do(t.Context(), payments.Accept{Payment: gift, Note: "welcome"}); err != nil || m.Payment == nil || m.Payment.Amount != "3.00" {
 		t.Errorf("accepted: got %+v, %v", m, err)
 	}
-	ana.do(t, wish.Reverse{Payment: gift, Amount: "1"})
+	ana.do(t, payments.Reverse{Payment: gift, Amount: "1"})
 	for _, end := range []func(id string){
-		func(id string) { ana.do(t, wish.Decline{Payment: id}) }, func(id string) { bo.do(t, wish.Cancel{Payment: id}) },
+		func(id string) { ana.do(t, payments.Decline{Payment: id}) }, func(id string) { bo.do(t, payments.Cancel{Payment: id}) },
 	} {
 		same()
-		asked := bo.do(t, wish.Request{Who: "Ana", Amount: "1"})
+		asked := bo.do(t, payments.Request{Who: "Ana", Amount: "1"})
 		same()
 		end(asked)
 	}
-	bo.do(t, wish.AcceptAlways{Max: "5", Unit: "hour", From: []string{"Ana"}})
+	bo.do(t, payments.AcceptAlways{Max: "5", Unit: "hour", From: []string{"Ana"}})
 	if r := ask(t, bo, api.RulesRoute, none).Rules; len(r) != 1 || r[0].Max != "5.00" || r[0].From[0].Name != "Ana" {
 		t.Errorf("rules: got %+v", r)
 	}
-	bo.do(t, wish.AcceptByHand{})
+	bo.do(t, payments.AcceptByHand{})
 	same()
 	if a := ask(t, bo, api.AccountsRoute, api.AccountRequest{Who: "Bo"}); len(a.Balances) != 2 || a.Balances[0].Balance != "-1.00" {
 		t.Errorf("Bo's account: got %+v", a)
@@ -427,7 +431,7 @@ func TestEveryRouteAnswers(t *testing.T) {
 	default:
 		t.Error("down was not asked for")
 	}
-	bo.do(t, wish.Leave{Coop: "Willow Street"})
+	bo.do(t, people.Leave{Coop: "Willow Street"})
 }
 
 // TestPendingPaymentKeepsCommittedBalance checks that a payment made without a teller changes the balance but not the
@@ -440,7 +444,7 @@ func TestPendingPaymentKeepsCommittedBalance(t *testing.T) {
 		return b.Balance + " " + b.Committed
 	}
 	street.Part(bo.House)
-	bo.do(t, wish.Pay{Who: "treasury", Amount: "1"})
+	bo.do(t, payments.Pay{Who: "treasury", Amount: "1"})
 	if got := balance(); got != "-1.00 0.00" {
 		t.Errorf("apart Bo has %s", got)
 	}
@@ -458,8 +462,8 @@ func TestPagedRoutesReturnEachRowOnce(t *testing.T) {
 	offer := "offer"
 	for i := range 25 {
 		title := fmt.Sprintf("Thing %02d", i*7%25)
-		ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title}})
-		ana.do(t, wish.Pay{Who: "treasury", Amount: "0.01"})
+		ana.do(t, market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title}})
+		ana.do(t, payments.Pay{Who: "treasury", Amount: "0.01"})
 	}
 	var titles []string
 	q := api.ListingsRequest{Page: api.Page{Limit: 4}}
@@ -496,13 +500,13 @@ func TestPagedRoutesReturnEachRowOnce(t *testing.T) {
 // TestHistoryPagesEditsWithChanges checks that a listing's edits are paged, each with its changes.
 func TestHistoryPagesEditsWithChanges(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	title := func(n int) wish.Listing {
+	title := func(n int) market.Listing {
 		offer, title := "offer", fmt.Sprint("Bread ", n)
-		return wish.Listing{Kind: &offer, Title: &title}
+		return market.Listing{Kind: &offer, Title: &title}
 	}
-	id := ana.do(t, wish.AddListing{Listing: title(0)})
+	id := ana.do(t, market.AddListing{Listing: title(0)})
 	for n := range 4 {
-		ana.do(t, wish.EditListing{ID: id, Listing: title(n + 1)})
+		ana.do(t, market.EditListing{ID: id, Listing: title(n + 1)})
 	}
 	titles := func(q api.HistoryRequest) []string {
 		return pages(t, ana, api.HistoryRoute, q, func(a api.HistoryResponse) (all []string, next string) {
@@ -526,7 +530,7 @@ func TestHistoryPagesEditsWithChanges(t *testing.T) {
 	if got := titles(q); !slices.Equal(got, want) {
 		t.Errorf("the latest first came %q, want %q", got, want)
 	}
-	other := api.Page{After: ana.do(t, wish.AddListing{Listing: title(5)})}
+	other := api.Page{After: ana.do(t, market.AddListing{Listing: title(5)})}
 	_, err := api.Call(t.Context(), ana.client, api.HistoryRoute, api.HistoryRequest{ID: id, Page: other})
 	if statusOf(t, err) != words.Refused {
 		t.Errorf("behind an edit of another listing: got %v", err)
@@ -537,7 +541,7 @@ func TestHistoryPagesEditsWithChanges(t *testing.T) {
 func TestErrorsHaveStatusOfTheirKind(t *testing.T) {
 	ana, bo := startPair(t)
 	offer, title := "offer", "Apples"
-	apples := ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title}})
+	apples := ana.do(t, market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title}})
 	nodetest.AwaitSame(ana.House, bo.House)
 	tests := []struct {
 		path, in string // in "": GET
@@ -701,7 +705,7 @@ func TestFollowStreamsNewRecords(t *testing.T) {
 			err := api.Follow(ctx, client, api.FollowRoute, api.FollowRequest{After: before - 1}, func(e api.LogEntry) error {
 				if places = append(places, e.Place); !written {
 					written = true
-					ana.do(t, wish.Pay{Who: "treasury", Amount: "1"})
+					ana.do(t, payments.Pay{Who: "treasury", Amount: "1"})
 					return nil
 				}
 				return stop
@@ -725,7 +729,7 @@ func TestDirectClientAgreesWithSocket(t *testing.T) {
 	if socket := ask(t, ana, api.StatusRoute, full); direct.Full.Digest != socket.Full.Digest {
 		t.Errorf("got %s and %s", direct.Full.Digest, socket.Full.Digest)
 	}
-	if _, err := client.Do(t.Context(), wish.Pay{Who: "Zoe"}); statusOf(t, err) != words.NotFound {
+	if _, err := client.Do(t.Context(), payments.Pay{Who: "Zoe"}); statusOf(t, err) != words.NotFound {
 		t.Errorf("got %v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
@@ -748,7 +752,7 @@ func TestDoctorNamesPeerWithOtherClock(t *testing.T) {
 	s := serve(t, ana)
 	says := func(peers int, want string) {
 		t.Helper()
-		ana.Await("its peers", func(v *desk.View) bool { return len(v.Peers) == peers && (peers == 0 || v.Peers[0].Live) })
+		ana.Await("its peers", func(v *view.View) bool { return len(v.Peers) == peers && (peers == 0 || v.Peers[0].Live) })
 		out, err := api.Call(t.Context(), s.client, api.DoctorRoute, api.Nothing{})
 		if err != nil {
 			t.Fatal(err)

@@ -13,8 +13,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/attachment"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 type (
@@ -109,7 +109,7 @@ func (pr *Presenter) Attached(doc record.ID) *Attached {
 }
 
 // previewAttached returns what a command would make of the document was, or nil if that is nothing.
-func (pr *Presenter) previewAttached(w wish.Attached, was record.ID) *Attached {
+func (pr *Presenter) previewAttached(w payments.Attached, was record.ID) *Attached {
 	before, _ := pr.State.Attached.Get(was)
 	set, _ := w.Apply(before) // the command reports the error
 	if set.Description == "" && len(set.Files) == 0 {
@@ -153,7 +153,7 @@ func (pr *Presenter) papers(of record.ID) (all []Attachment) {
 }
 
 func getAttachment(pr *Presenter, q IDRequest) (Attachment, error) {
-	id, err := desk.FindAttached(pr.State, q.ID)
+	id, err := view.FindAttached(pr.State, q.ID)
 	if err != nil {
 		return Attachment{}, err
 	}
@@ -179,9 +179,9 @@ func listAttachments(pr *Presenter, q AttachmentsRequest) (out AttachmentsRespon
 }
 
 func attachmentFilter(pr *Presenter, q AttachmentsRequest) (matches func(doc record.ID) bool, err error) {
-	var of desk.Item
+	var of view.Item
 	if q.Of != "" {
-		of, err = desk.FindAttachable(pr.State, q.Of)
+		of, err = payments.FindAttachable(pr.State, q.Of)
 	}
 	papers, _ := pr.State.Attachments.Papers.Get(of.ID)
 	words := strings.Fields(text.Fold(q.Search))
@@ -204,7 +204,7 @@ func (pr *Presenter) FindAttachedFile(q AttachedFileRequest) (f attachment.File,
 	if pr.State == nil || !pr.Known {
 		return f, pr.NotIn
 	}
-	id, err := desk.FindAttached(pr.State, q.ID)
+	id, err := view.FindAttached(pr.State, q.ID)
 	if err != nil {
 		return f, err
 	}
@@ -227,7 +227,7 @@ func (s *Server) writeAttachedFile(
 	ctx context.Context, q AttachedFileRequest, to io.Writer, begin func(int),
 ) (err error) {
 	var f attachment.File
-	stopped := s.node.Read(ctx, func(v *desk.View) { f, err = s.presenterOf(v).FindAttachedFile(q) })
+	stopped := s.node.Read(ctx, func(v *view.View) { f, err = s.presenterOf(v).FindAttachedFile(q) })
 	if err := cmp.Or(stopped, err); err != nil {
 		return err
 	}

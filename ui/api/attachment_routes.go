@@ -1,10 +1,10 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/payments"
 
 // attachmentCommands lists the commands for attachments.
 var attachmentCommands = []CommandSpec{
-	declareCommand[wish.Attach]("attach", "attach files to an open proposal or meeting"),
+	declareCommand[payments.Attach]("attach", "attach files to an open proposal or meeting"),
 }
 
 // The endpoints for attachments.

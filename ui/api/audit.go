@@ -11,8 +11,10 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/service/computer"
 	"coop/node/store/format0"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -78,7 +80,7 @@ func getEvidence(pr *Presenter, q EvidenceRequest) (EvidenceResponse, error) {
 	}
 	var keep []record.ID
 	if q.Decision != "" {
-		p, err := desk.FindProposal(pr.State, q.Decision)
+		p, err := view.FindProposal(pr.State, q.Decision)
 		if err != nil {
 			return EvidenceResponse{}, err
 		}
@@ -179,7 +181,7 @@ func (pr *Presenter) auditReport(report coop.Report, about string) (Audited, err
 func committedView(c *coop.Coop, speaker words.Speaker) *Presenter {
 	s := *c.State()
 	s.Acts, s.Pending = *s.Committed, nil
-	v := &desk.View{Subjects: desk.Subjects, Coop: c, State: &s, Load: c.Record}
+	v := &view.View{Subjects: service.Subjects, Coop: c, State: &s, Load: c.Record}
 	v.HasPhoto = func(record.ID) bool { return false }
 	return NewPresenter(v, speaker)
 }
@@ -222,7 +224,7 @@ func (pr *Presenter) audit(about string) (out Audited, err error) {
 	case !decision:
 		return Audited{}, reason.New("evidence/of-what", about)
 	}
-	p, err := desk.FindProposal(s, id)
+	p, err := view.FindProposal(s, id)
 	if err != nil {
 		return Audited{}, reason.New("evidence/no-decision")
 	}
@@ -235,12 +237,13 @@ func (pr *Presenter) audit(about string) (out Audited, err error) {
 
 // auditedRecord returns a record of an export, with its outcome according to all records in that export.
 func auditedRecord(c *coop.Coop, id string) (*Signed, error) {
-	pr := NewPresenter(&desk.View{Subjects: desk.Subjects, Coop: c, State: c.State(), Load: c.Record}, defaultSpeaker)
+	pr := NewPresenter(&view.View{Subjects: service.Subjects, Coop: c, State: c.State(), Load: c.Record},
+		defaultSpeaker)
 	found, err := pr.FindRecord(id)
 	if err != nil {
 		return nil, err
 	}
-	shown := pr.signedRecord(pr.SignedRecord([]record.ID{found})[0])
+	shown := pr.signedRecord(computer.SignedRecord(pr.View, []record.ID{found})[0])
 	return &shown, nil
 }
 

@@ -7,8 +7,10 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // TestOneClockCannotDateEvidence: how new a file of evidence is cannot be made up by one wrong clock, be it
@@ -16,7 +18,7 @@ import (
 func TestOneClockCannotDateEvidence(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour")
-	do := func(h *nodetest.House, cmd wish.Command) string {
+	do := func(h *nodetest.House, cmd command.Command) string {
 		t.Helper()
 		ids, err := h.Do(t.Context(), cmd)
 		if err != nil {
@@ -30,12 +32,12 @@ func TestOneClockCannotDateEvidence(t *testing.T) {
 	}
 	bo := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("joined", func(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} })
+	bo.Await("joined", func(v *view.View) bool { return v.Joined && v.Me.ID != record.ID{} })
 	latest := func() time.Time {
 		t.Helper()
 		nodetest.AwaitSame(ana, bo)
 		var file []byte
-		if err := ana.Read(t.Context(), func(v *desk.View) { file = v.Coop.Evidence(aboutLedger) }); err != nil {
+		if err := ana.Read(t.Context(), func(v *view.View) { file = v.Coop.Evidence(aboutLedger) }); err != nil {
 			t.Fatal(err)
 		}
 		a, err := Audit(file)
@@ -47,20 +49,20 @@ func TestOneClockCannotDateEvidence(t *testing.T) {
 	street.Part(bo) // for a clock that jumps, no answer comes in time
 	bo.Sleep(100 * 365 * 24 * time.Hour)
 	street.Meet(ana, bo)
-	do(bo, wish.Request{Who: "Ana", Amount: "1"})
+	do(bo, payments.Request{Who: "Ana", Amount: "1"})
 	if got := latest(); got.After(time.Now().Add(time.Hour)) {
 		t.Errorf("after a member's wrong clock it says %s", got)
 	}
 	for _, effect := range []string{"members:Bo", "tellers:Ana,Bo"} {
-		id := do(ana, wish.OpenProposal{Title: strings.Replace(effect, ":", " ", 1), Effects: []string{effect}})
-		do(ana, wish.Vote{Proposal: id, Option: "yes"})
+		id := do(ana, decide.OpenProposal{Title: strings.Replace(effect, ":", " ", 1), Effects: []string{effect}})
+		do(ana, decide.Vote{Proposal: id, Option: "yes"})
 		nodetest.AwaitSame(ana, bo)
 		if effect != "members:Bo" {
-			do(bo, wish.Vote{Proposal: id, Option: "yes"})
+			do(bo, decide.Vote{Proposal: id, Option: "yes"})
 			nodetest.AwaitSame(ana, bo)
 		}
 	}
-	do(bo, wish.Request{Who: "Ana", Amount: "1"})
+	do(bo, payments.Request{Who: "Ana", Amount: "1"})
 	if got := latest(); got.After(time.Now().Add(time.Hour)) {
 		t.Errorf("after the wrong clock of one of two tellers it says %s", got)
 	}

@@ -12,9 +12,14 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
-	"coop/node/reconcile"
-	"coop/ui/api/internal/facts"
+	"coop/node/service"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/banking/reconcile"
+	"coop/node/service/debts"
+	"coop/node/service/people"
+	"coop/node/service/work"
+	"coop/node/view"
 )
 
 type (
@@ -156,10 +161,10 @@ func getBank(pr *Presenter, _ Nothing) (BankResponse, error) {
 	out := BankResponse{Accounts: []BankAccount{}, Proposed: proposedBankAccounts(pr), Suspense: []Amount{},
 		Payouts: []Payout{}, Suppliers: []SupplierDebt{}, Wages: pr.wageTransfers(),
 		MayEnter: signers.IsTreasurer(pr.Me.ID), MaySign: signers.May(pr.Me.ID)}
-	for _, a := range desk.BankAccounts(pr.State) {
+	for _, a := range accounts.BankAccounts(pr.State) {
 		out.Accounts = append(out.Accounts, describeBankAccount(pr, a))
 	}
-	for _, unit := range desk.Units(pr.State) {
+	for _, unit := range view.Units(pr.State) {
 		suspense := ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(pr.State.People.Coop)}
 		if n := pr.State.Ledger.Account(suspense).Balance; n != 0 {
 			out.Suspense = append(out.Suspense, pr.amountOf(n, unit))
@@ -173,11 +178,11 @@ func getBank(pr *Presenter, _ Nothing) (BankResponse, error) {
 		})
 	}
 	slices.SortStableFunc(out.Payouts, func(a, b Payout) int { return a.Time.Compare(b.Time) })
-	for _, debt := range pr.SuppliersToPay() {
+	for _, debt := range banking.SuppliersToPay(pr.View) {
 		owed := pr.amountOf(debt.Amount.N, debt.Amount.Unit)
 		out.Suppliers = append(out.Suppliers, SupplierDebt{pr.who(debt.Supplier), owed.Amount, owed.Unit})
 	}
-	for _, c := range pr.Clients() {
+	for _, c := range work.Clients(pr.View) {
 		if n := pr.State.Ledger.Account(ledger.AccountKey{Unit: c.Unit, Owner: c.ID}).Balance; n > 0 && !c.Archived {
 			out.Credits = append(out.Credits, SupplierDebt{pr.who(c.ID), pr.amount(n, c.Unit), c.Unit})
 		}
@@ -191,9 +196,9 @@ func leaverCredits(pr *Presenter) (all []LeaverCredit) {
 		if !pr.State.People.HasLeft(m) {
 			continue
 		}
-		for _, unit := range desk.Units(pr.State) {
-			if n := facts.PayableToLeaver(pr.View, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 {
-				died := pr.CauseOfStatus(m) == member.ChangeDied
+		for _, unit := range view.Units(pr.State) {
+			if n := service.PayableToLeaver(pr.View, ledger.AccountKey{Unit: unit, Owner: id}); n > 0 {
+				died := people.CauseOfStatus(pr.View, m) == member.ChangeDied
 				all = append(all, LeaverCredit{pr.who(id), pr.amount(n, unit), unit, reconcile.Reference(id), died})
 			}
 		}
@@ -208,7 +213,7 @@ func proposedBankAccounts(pr *Presenter) []ProposedBankAccount {
 		for _, e := range p.Effects {
 			if e.Kind == proposal.EffectOutside {
 				b := proposal.BodyOf[bank.AccountBody](e)
-				details := pr.BankDetailsOf(b.Details)
+				details := accounts.BankDetailsOf(pr.View, b.Details)
 				all = append(all, ProposedBankAccount{p.ID, b.Name, details.Holder, details.IBAN})
 			}
 		}
@@ -216,10 +221,10 @@ func proposedBankAccounts(pr *Presenter) []ProposedBankAccount {
 	return all
 }
 
-func describeBankAccount(pr *Presenter, a desk.BankAccount) BankAccount {
+func describeBankAccount(pr *Presenter, a accounts.BankAccount) BankAccount {
 	out := BankAccount{ID: a.ID, Name: a.Name, Kind: string(a.Kind), Unit: a.Unit, Currency: a.Currency,
 		Balance: pr.amount(pr.State.Bank.Held(pr.State.Ledger, a.ID, bank.MaxDay), a.Unit),
-		IBAN:    pr.BankDetailsOf(a.Details).IBAN, Waiting: a.Waiting}
+		IBAN:    accounts.BankDetailsOf(pr.View, a.Details).IBAN, Waiting: a.Waiting}
 	if a.Reconciled != 0 {
 		out.Reconciled = a.Reconciled.String()
 	}
@@ -230,7 +235,7 @@ func describeBankAccount(pr *Presenter, a desk.BankAccount) BankAccount {
 }
 
 func (pr *Presenter) bankEntries(q BankEntriesRequest) (out BankEntriesResponse, err error) {
-	a, err := desk.FindBankAccount(pr.State, q.Account)
+	a, err := accounts.FindBankAccount(pr.State, q.Account)
 	size, wrongLimit := q.rows()
 	if err = cmp.Or(err, wrongLimit); err != nil {
 		return out, err
@@ -252,17 +257,17 @@ func (pr *Presenter) bankEntries(q BankEntriesRequest) (out BankEntriesResponse,
 		}
 		return seen > skip && out.Next == ""
 	}
-	for s := range pr.BankSignatures(a.Account) {
+	for s := range accounts.BankSignatures(pr.View, a.Account) {
 		if s.Closing {
 			out.Balances = append(out.Balances, describeBankBalance(pr, a, s))
 		} else if onPage() {
-			e := describeBankEntry(pr, a, s.Key, pr.SignedPurpose(s), s.Version)
+			e := describeBankEntry(pr, a, s.Key, accounts.SignedPurpose(pr.View, s), s.Version)
 			e.ID = s.ID
 			e.Confirmable = s.Confirmable
 			e.Disputed = s.Disputed
 			e.Reassigning = s.Reassign
-			e.Warning = pr.localize(desk.OwedCacheOf(pr.View).CountsTwice(pr.State, s.Key, s.Other,
-				pr.SignedPurpose(s)))
+			e.Warning = pr.localize(debts.OwedCacheOf(pr.View).CountsTwice(pr.State, s.Key, s.Other,
+				accounts.SignedPurpose(pr.View, s)))
 			out.Waiting = append(out.Waiting, e)
 		}
 	}
@@ -294,12 +299,12 @@ func getBankEntry(pr *Presenter, q IDRequest) (BankEntry, error) { return pr.Ass
 
 // AssignableEntry returns an entry that is waiting, or that is booked to suspense.
 func (pr *Presenter) AssignableEntry(id string) (BankEntry, error) {
-	s, err := pr.FindAssignableLine(id)
+	s, err := accounts.FindAssignableLine(pr.View, id)
 	if err != nil || s.Closing {
 		return BankEntry{}, cmp.Or(err, error(reason.New("bank/is-balance", s.ID)))
 	}
-	a, err := desk.FindBankAccount(pr.State, s.Account.String())
-	e := describeBankEntry(pr, a, s.Key, pr.SignedPurpose(s), s.Version)
+	a, err := accounts.FindBankAccount(pr.State, s.Account.String())
+	e := describeBankEntry(pr, a, s.Key, accounts.SignedPurpose(pr.View, s), s.Version)
 	e.Unidentified = s.ID == e.Payment
 	e.ID, e.Reassigning = s.ID, s.Reassign && !e.Unidentified
 	return e, err
@@ -307,7 +312,7 @@ func (pr *Presenter) AssignableEntry(id string) (BankEntry, error) {
 
 // describeBankEntry describes a line by versions that agree.
 func describeBankEntry(
-	pr *Presenter, a desk.BankAccount, k bank.Key, p bank.Purpose, versions ...bank.Version,
+	pr *Presenter, a accounts.BankAccount, k bank.Key, p bank.Purpose, versions ...bank.Version,
 ) BankEntry {
 	s, id := pr.State, pr.State.Bank.PaymentOf(k)
 	e := BankEntry{ID: id, Payment: id, Day: k.Day.String(), Amount: pr.amount(k.Amount, a.Unit),
@@ -345,7 +350,7 @@ func payoutRecipient(pr *Presenter, payout record.ID) *Who {
 	return nil
 }
 
-func describeBankBalance(pr *Presenter, a desk.BankAccount, s desk.BankSignature) BankBalance {
+func describeBankBalance(pr *Presenter, a accounts.BankAccount, s accounts.BankSignature) BankBalance {
 	difference := s.Amount - pr.State.Bank.Held(pr.State.Ledger, a.ID, s.Day)
 	old, opened := pr.State.Bank.Opening(a.ID)
 	for l := range pr.State.Bank.WaitingLines(a.ID) {

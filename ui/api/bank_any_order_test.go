@@ -13,9 +13,14 @@ import (
 	"coop/internal/lab/machine"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/format/statement"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -25,12 +30,12 @@ type bookkeeping struct{ ana, bo banker }
 func newBookkeeping(t *testing.T) bookkeeping {
 	ana, bo := newBankers(t)
 	nodetest.Decide([]string{"outside:Till,cash", "storefront:shelf=yes", "bylaw:spending-allowance/euro=1000"}, ana.House, bo.House)
-	ana.Does(wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Soap", Price: "4.50", Add: "9"}}})
+	ana.Does(orders.StockShelf{Unit: "euro", Items: []orders.ShelfItem{{Name: "Soap", Price: "4.50", Add: "9"}}})
 	return bookkeeping{ana, bo}
 }
 
 // do has Ana sign a command, and Bo all that then waits for him.
-func (k bookkeeping) do(cmd wish.Command) string {
+func (k bookkeeping) do(cmd command.Command) string {
 	k.ana.t.Helper()
 	id := k.ana.Does(cmd)
 	k.countersign()
@@ -40,7 +45,7 @@ func (k bookkeeping) do(cmd wish.Command) string {
 func (k bookkeeping) countersign() {
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	for _, account := range []string{"Current", "Till"} {
-		var confirm wish.ConfirmBankEntries
+		var confirm banking.ConfirmBankEntries
 		for _, e := range askBank(k.bo, api.BankEntriesRoute, api.BankEntriesRequest{Account: account}).Waiting {
 			confirm.Entries = append(confirm.Entries, e.ID.String())
 		}
@@ -50,7 +55,7 @@ func (k bookkeeping) countersign() {
 	}
 	for _, c := range askBank(k.bo, api.BookEntriesRoute, api.BookEntriesRequest{}).Corrections {
 		if c.Confirmable {
-			k.bo.Does(wish.ReviewBookEntry{ID: c.ID.String()})
+			k.bo.Does(banking.ReviewBookEntry{ID: c.ID.String()})
 		}
 	}
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
@@ -74,7 +79,7 @@ func (k bookkeeping) debt(day, amount, category string, enter func() string) []f
 			u, _ := offered()
 			for _, p := range u.MaybePaid {
 				if p.Day == day {
-					k.do(wish.CorrectBookEntry{Entry: p.ID.String(), Other: id})
+					k.do(banking.CorrectBookEntry{Entry: p.ID.String(), Other: id})
 				}
 			}
 		},
@@ -95,20 +100,20 @@ func (k bookkeeping) events() []func() {
 	ago := func(days int) string { return today.Time().AddDate(0, 0, -days).Format("2006-01-02") }
 	invoice := func(party, total, category string, days int, issued bool) func() string {
 		return func() string {
-			return k.do(wish.BookInvoice{Party: party, New: true, Unit: "euro", Total: total, Day: ago(days),
+			return k.do(orders.BookInvoice{Party: party, New: true, Unit: "euro", Total: total, Day: ago(days),
 				Category: &category, Issued: issued, Number: new(fmt.Sprint(days))})
 		}
 	}
 	claim := func() string {
-		id := k.bo.Does(wish.ClaimExpense{Amount: "37.20", Unit: "euro", Note: "Paint", Day: ago(9), Categories: []string{"repairs"}})
+		id := k.bo.Does(payments.ClaimExpense{Amount: "37.20", Unit: "euro", Note: "Paint", Day: ago(9), Categories: []string{"repairs"}})
 		nodetest.AwaitSame(k.ana.House, k.bo.House)
-		k.do(wish.ApproveExpense{Expense: id.String()})
+		k.do(payments.ApproveExpense{Expense: id.String()})
 		return id.String()
 	}
-	sale := func() string { return k.do(wish.OpenSale{Items: []desk.SaleItem{{Product: "Soap", Quantity: 2}}}) }
+	sale := func() string { return k.do(sales.OpenSale{Items: []view.SaleItem{{Product: "Soap", Quantity: 2}}}) }
 	bankCash := func(account, other string, days int) func() {
 		return func() {
-			k.do(wish.EnterBankLine{Account: account, Other: other, Amount: "25", Out: account == "Till", Day: ago(days)})
+			k.do(banking.EnterBankLine{Account: account, Other: other, Amount: "25", Out: account == "Till", Day: ago(days)})
 		}
 	}
 	return slices.Concat(
@@ -201,7 +206,7 @@ func TestAccountsAreTheSameInAnyOrder(t *testing.T) {
 				left = append(left, u.Kind+" "+u.Due)
 			}
 			slices.Sort(left)
-			if wantStrings(t, left, "balance 200.00, invoice 200.00, invoice 50.00"); k.ana.hasTask(desk.TaskAssignBank) {
+			if wantStrings(t, left, "balance 200.00, invoice 200.00, invoice 50.00"); k.ana.hasTask(banking.TaskAssignBank) {
 				t.Error("an entry is left to assign")
 			}
 		})
@@ -260,13 +265,13 @@ func TestDividedLineIsKnownAndItsImportCanBeUndone(t *testing.T) {
 	const rows = "2020-01-02,100.00,B Lindqvist,Fee and top-up,\n2020-01-03,-4.00,Bank,Fee,\n"
 	k.importLines(k.ana, api.BankImportRequest{}, rows)
 	entries := askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"})
-	k.do(wish.AssignBankEntry{Entry: entries.Posted[1].ID.String(), Other: "Bo", Part: "70"})
+	k.do(banking.AssignBankEntry{Entry: entries.Posted[1].ID.String(), Other: "Bo", Part: "70"})
 	wantStrings(t, k.posted(), "-4.00 suspense, 70.00 Bo, 30.00 suspense")
 	if again := k.importLines(k.bo, api.BankImportRequest{}, rows); again.Counts["known"] != 2 || again.Balance.Amount != "96.00" {
 		t.Errorf("importing it again gives %v and %v", again.Counts, again.Balance)
 	}
 
-	k.do(wish.ReverseBookEntry{Entry: entries.Imports[0].ID.Short()})
+	k.do(banking.ReverseBookEntry{Entry: entries.Imports[0].ID.Short()})
 	wantStrings(t, k.posted(), "")
 	if again := k.importLines(k.ana, api.BankImportRequest{}, rows); again.Counts["unmatched"] != 2 {
 		t.Errorf("importing it after undoing gives %v", again.Counts)
@@ -285,25 +290,25 @@ func TestInvoicesAndClaimsShowWhatIsPaid(t *testing.T) {
 		return all
 	}
 	for i, total := range []string{"100", "30", "50"} {
-		k.do(wish.BookInvoice{Party: "Hall", New: true, Unit: "euro", Total: total, Day: fmt.Sprint("2020-01-0", i+1)})
+		k.do(orders.BookInvoice{Party: "Hall", New: true, Unit: "euro", Total: total, Day: fmt.Sprint("2020-01-0", i+1)})
 	}
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "30", Out: true, Other: "Hall", Day: "2020-01-09"})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "60", Out: true, Other: "Hall", Day: "2020-01-09"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "30", Out: true, Other: "Hall", Day: "2020-01-09"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "60", Out: true, Other: "Hall", Day: "2020-01-09"})
 	wantStrings(t, statuses(), "unpaid 50.00, paid 0.00, partial 40.00")
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Out: true, Day: "2020-01-10",
-		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent"}}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "50", Out: true, Day: "2020-01-10",
+		EntryPurpose: banking.EntryPurpose{Categories: &[]string{"rent"}}})
 	if found := askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Duplicates; len(found) != 1 {
 		t.Errorf("the year's possible duplicates are %+v", found)
 	}
 
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "900", Other: "treasury", Day: "2020-01-10"})
-	claim := k.ana.Does(wish.ClaimExpense{Amount: "8", Unit: "euro", Note: "Tape"}).String()
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "900", Other: "treasury", Day: "2020-01-10"})
+	claim := k.ana.Does(payments.ClaimExpense{Amount: "8", Unit: "euro", Note: "Tape"}).String()
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.bo.Does(wish.ApproveExpense{Expense: claim})
+	k.bo.Does(payments.ApproveExpense{Expense: claim})
 	k.countersign()
 	transfer := func() string { return askBank(k.ana, api.ExpenseRoute, api.IDRequest{ID: claim}).Transfer.Status }
 	before := transfer()
-	k.do(wish.EnterBankLine{Account: "Till", Amount: "8", Out: true, Other: claim})
+	k.do(banking.EnterBankLine{Account: "Till", Amount: "8", Out: true, Other: claim})
 	wantStrings(t, []string{before, transfer()}, "unpaid, paid")
 }
 
@@ -314,7 +319,7 @@ func TestPartAndJointPaymentsBookedAsSpendingAreOffered(t *testing.T) {
 	k := newBookkeeping(t)
 	day, rent := k.ana.See().Today().String(), "rent"
 	for i, total := range []string{"40", "25"} {
-		k.do(wish.BookInvoice{Party: "Hall", New: i == 0, Unit: "euro", Total: total, Day: day, Category: &rent})
+		k.do(orders.BookInvoice{Party: "Hall", New: i == 0, Unit: "euro", Total: total, Day: day, Category: &rent})
 	}
 	offered := func() (amounts []string) {
 		for _, p := range askBank(k.ana, api.UnpaidRoute, api.Nothing{}).Unpaid[0].MaybePaid {
@@ -324,7 +329,7 @@ func TestPartAndJointPaymentsBookedAsSpendingAreOffered(t *testing.T) {
 		return amounts
 	}
 	for amount, description := range map[string]string{"65": "", "10": "Hall Ltd", "11": "Hallam", "12": ""} {
-		line := wish.EnterBankLine{Account: "Current", Amount: amount, Out: true, Day: day}
+		line := banking.EnterBankLine{Account: "Current", Amount: amount, Out: true, Day: day}
 		line.Categories, line.Description = &[]string{rent}, &description
 		k.do(line)
 	}
@@ -338,11 +343,11 @@ func TestReturnThatBecomesAPayoutShowsAllThatItTakes(t *testing.T) {
 	tier.Race(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "1", Other: "Bo", Day: "2020-01-02"})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "500", Out: true, Other: "Bo", Day: "2020-01-03",
-		EntryPurpose: wish.EntryPurpose{Returned: true}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "1", Other: "Bo", Day: "2020-01-02"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "500", Out: true, Other: "Bo", Day: "2020-01-03",
+		EntryPurpose: banking.EntryPurpose{Returned: true}})
 	returned := askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"}).Posted[0]
-	k.ana.Does(wish.CorrectBookEntry{Entry: returned.Payment.String(), Other: "Bo"})
+	k.ana.Does(banking.CorrectBookEntry{Entry: returned.Payment.String(), Other: "Bo"})
 	if c := askBank(k.ana, api.BookEntriesRoute, api.BookEntriesRequest{}).Corrections[0]; !c.Payout || c.Amount != "500.00" {
 		t.Errorf("the correction is %+v, want a payout of 500.00", c)
 	}
@@ -358,8 +363,8 @@ func TestChequeIsRecognizedByItsNumber(t *testing.T) {
 	tier.Race(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "75", Out: true, Other: "treasury", Day: "2020-01-18",
-		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent"}, Attached: wish.Attached{Description: new("Check 1042 hall")}}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "75", Out: true, Other: "treasury", Day: "2020-01-18",
+		EntryPurpose: banking.EntryPurpose{Categories: &[]string{"rent"}, Attached: payments.Attached{Description: new("Check 1042 hall")}}})
 	for _, row := range []string{"2020-01-20,-75.00,,CHECK 1043,Rent", "2020-03-06,-75.00,,CHECK #01042,Rent"} {
 		k.importLines(k.ana, api.BankImportRequest{MatchCategories: true}, row+"\n")
 		wantStrings(t, k.posted(), "-75.00 treasury rent, -75.00 treasury rent Check 1042 hall")
@@ -370,8 +375,8 @@ func TestDebitForAnotherCategoryIsNoTypedEntry(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "75", Out: true, Other: "treasury", Day: "2020-01-18",
-		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"repairs"}}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "75", Out: true, Other: "treasury", Day: "2020-01-18",
+		EntryPurpose: banking.EntryPurpose{Categories: &[]string{"repairs"}}})
 	out := k.importLines(k.ana, api.BankImportRequest{MatchCategories: true}, "2020-01-20,-75.00,,CABLE,Utilities\n")
 	k.wantBilled("status", out.Lines[0].Status, "new")
 }
@@ -379,11 +384,11 @@ func TestDebitForAnotherCategoryIsNoTypedEntry(t *testing.T) {
 func TestBatchIsDividedAmongItsPayers(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Núria Puig"}, Helpers: []string{"Ana"}})
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Núria Puig"}, Helpers: []string{"Ana"}})
 	k.importLine("2020-01-02,100.00,Bank,Debits,", "suspense")
 	id := askBank(k.ana, api.BankEntriesRoute, api.BankEntriesRequest{Account: "Current"}).Posted[0].ID.String()
-	among := func(rows string) wish.Command {
-		return wish.AssignBankEntry{Entry: id, Among: &wish.BatchFile{Table: []byte(rows)}}
+	among := func(rows string) command.Command {
+		return banking.AssignBankEntry{Entry: id, Among: &payments.BatchFile{Table: []byte(rows)}}
 	}
 	k.ana.Refuses(among("Bo,60\nNúria Puig,41"), "bank/parts-exceed")
 	k.do(among("Bo\t60\r\nNúria Puig\t30,50"))

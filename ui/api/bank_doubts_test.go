@@ -7,9 +7,12 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/format/statement"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -39,13 +42,13 @@ func TestDiscardingAVersionKeepsTheOther(t *testing.T) {
 		}
 		return all
 	}
-	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "150", Other: "treasury"})
+	k.ana.Does(banking.EnterBankLine{Account: "Current", Amount: "150", Other: "treasury"})
 	waiting()
-	k.bo.Does(wish.AssignBankEntry{Entry: k.current().Waiting[0].ID.String(), Other: "suspense"})
+	k.bo.Does(banking.AssignBankEntry{Entry: k.current().Waiting[0].ID.String(), Other: "suspense"})
 	both := waiting()
-	k.ana.Does(wish.DiscardBankEntries{Entries: []string{k.current().Waiting[0].ID.String()}})
+	k.ana.Does(banking.DiscardBankEntries{Entries: []string{k.current().Waiting[0].ID.String()}})
 	k.wantBilled("after discarding her own", waiting(), fmt.Sprint(both[1:2]))
-	k.ana.Does(wish.DiscardBankEntries{Entries: []string{k.current().Waiting[0].ID.String()}})
+	k.ana.Does(banking.DiscardBankEntries{Entries: []string{k.current().Waiting[0].ID.String()}})
 	k.wantBilled("after discarding his", waiting(), "[]")
 	notifications := askBank(k.bo, api.NotificationsRoute, api.Nothing{}).Notifications
 	told := slices.ContainsFunc(notifications, func(n api.Notification) bool { return n.What.Code == "news/entries-discarded" })
@@ -56,7 +59,7 @@ func TestTheMissingOneOfEqualPaymentsIsAGuess(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	day := nodetest.Ask(k.ana.House, (*desk.View).Today).String()
+	day := nodetest.Ask(k.ana.House, (*view.View).Today).String()
 	k.importLine(day+",380,B JONES,,", "Bo")
 	for names, want := range map[[2]string]int{{"A SMITH", "B JONES"}: 0, {"X SMITH", "Y JONES"}: 1} {
 		file := fmt.Sprintf("Date,Amount,Name\n%s,380,%s\n%[1]s,380,%[3]s\n", day, names[0], names[1])
@@ -79,8 +82,8 @@ func TestChequeStaysUnclearedBesideAnEqualPayment(t *testing.T) {
 			return askBank(k.ana, api.BankImportRoute, q)
 		}
 		statement("2020-04-30,INTEREST,1.00,1000.00")
-		k.do(wish.EnterBankLine{Account: "Current", Amount: "150", Out: true, Other: "treasury", Day: "2020-05-27",
-			EntryPurpose: wish.EntryPurpose{Attached: wish.Attached{Description: new("Check 1046 gutter")}}})
+		k.do(banking.EnterBankLine{Account: "Current", Amount: "150", Out: true, Other: "treasury", Day: "2020-05-27",
+			EntryPurpose: banking.EntryPurpose{Attached: payments.Attached{Description: new("Check 1046 gutter")}}})
 		for _, rows := range []string{"2020-05-29," + other + ",-150.00,850.00", "2020-06-30,FEE,-10.00,840.00"} {
 			warnings := statement(rows).Warnings
 			deducted := slices.ContainsFunc(warnings, func(w *api.Localized) bool { return w.Code == "bank/uncleared" })
@@ -96,7 +99,7 @@ func TestDepositOfTypedEntriesIsQuestioned(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	for _, amount := range []string{"210", "280"} {
-		k.do(wish.EnterBankLine{Account: "Current", Amount: amount, Other: "treasury", Day: "2020-05-04"})
+		k.do(banking.EnterBankLine{Account: "Current", Amount: amount, Other: "treasury", Day: "2020-05-04"})
 	}
 	k.wantBilled("the doubt", k.importLine("2020-05-05,490,,DEPOSIT,", "").Doubt.Code, "doubt/typed-parts")
 }
@@ -107,8 +110,8 @@ func TestChequeIsNoOtherPaymentOfItsOwnDay(t *testing.T) {
 	for _, files := range [][]string{{first + request, second}, {request + first + second}} {
 		k := newBookkeeping(t)
 		for day, text := range map[string]string{"2020-05-18": "Check 1050", "2020-05-25": "Check 1051"} {
-			k.do(wish.EnterBankLine{Account: "Current", Amount: "60", Out: true, Other: "treasury", Day: day,
-				EntryPurpose: wish.EntryPurpose{Attached: wish.Described(text)}})
+			k.do(banking.EnterBankLine{Account: "Current", Amount: "60", Out: true, Other: "treasury", Day: day,
+				EntryPurpose: banking.EntryPurpose{Attached: payments.Described(text)}})
 		}
 		for _, rows := range append(files, files...) {
 			k.importLines(k.ana, api.BankImportRequest{}, rows)
@@ -146,7 +149,7 @@ func TestOwnNameIdentifiesNoPayee(t *testing.T) {
 
 func TestBanksSpellingNamesAMember(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Özlem Yılmaz"}, Helpers: []string{"Bo"}})
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Özlem Yılmaz"}, Helpers: []string{"Bo"}})
 	k.importLine("2024-05-02,20,Tikkie,Ana,", "Ana")
 	q := api.BankImportRequest{Layout: statement.Layout{Signs: "keep"}, DryRun: true}
 	l := k.importLines(k.ana, q, "2024-05-09,35,Tikkie,OEZLEM YILMAZ,\n").Lines[0]
@@ -155,8 +158,8 @@ func TestBanksSpellingNamesAMember(t *testing.T) {
 
 func TestTypedChequeIsMatchedByItsText(t *testing.T) {
 	k := newBookkeeping(t)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "60", Other: "Bo", Day: "2020-05-18",
-		EntryPurpose: wish.EntryPurpose{Attached: wish.Described("Chèque 1050")}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "60", Other: "Bo", Day: "2020-05-18",
+		EntryPurpose: banking.EntryPurpose{Attached: payments.Described("Chèque 1050")}})
 	for rows, want := range map[string]string{
 		"2020-05-18,60,,VIR LEFEVRE,\n":                          "[unmatched false]",
 		"2020-05-18,60,,LEFEVRE,\n":                              "[known true]",
@@ -180,7 +183,7 @@ func TestSuccessorTellsEqualLinesApartByTheirTexts(t *testing.T) {
 
 func TestEqualPaymentOfANamesakeIsNotTakenSilently(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Lena Nowak", "Lena Becker"}, Helpers: []string{"Bo"}})
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Lena Nowak", "Lena Becker"}, Helpers: []string{"Bo"}})
 	k.importLine("2024-10-01,50,Lena Nowak,Top-up,", "Lena Nowak")
 	q, row := api.BankImportRequest{Layout: keepSigns, DryRun: true}, "2024-10-01,50,Lena Becker,Top-up,\n"
 	k.wantBilled("on the same computer", k.importLines(k.ana, q, row).Lines[0].Status, "unmatched")
@@ -189,7 +192,7 @@ func TestEqualPaymentOfANamesakeIsNotTakenSilently(t *testing.T) {
 
 func TestMembersNameSuggestsATopUp(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Jörg Müller"}, Helpers: []string{"Bo"}})
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Jörg Müller"}, Helpers: []string{"Bo"}})
 	for guess, want := range map[bool]string{false: "[suspense false]", true: "[Jörg Müller true]"} {
 		q := api.BankImportRequest{Layout: keepSigns, DryRun: true, GuessMembers: guess}
 		l := k.importLines(k.ana, q, "2024-05-09,35,MUELLER JOERG,Credit,\n").Lines[0]
@@ -199,7 +202,7 @@ func TestMembersNameSuggestsATopUp(t *testing.T) {
 
 func TestNameInTheBanksTextIdentifiesAMember(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Anna Esposito", "Paolo Esposito", "Anna-Lisa Esposito"}, Helpers: []string{"Bo"}})
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Anna Esposito", "Paolo Esposito", "Anna-Lisa Esposito"}, Helpers: []string{"Bo"}})
 	const row = "2024-10-01,50,,BONIFICO A VOSTRO FAVORE DA ESPOSITO "
 	q := api.BankImportRequest{Layout: keepSigns, DryRun: true, GuessMembers: true}
 	k.wantBilled("the guess", k.importLines(k.ana, q, row+"PAOLO,\n").Lines[0].Other.Name, "Paolo Esposito")
@@ -210,8 +213,8 @@ func TestNameInTheBanksTextIdentifiesAMember(t *testing.T) {
 
 func TestTypedDepositIsNotAnotherMembersTransfer(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Isla Kerr", "Isla Ross"}, Helpers: []string{"Bo"}})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "25", Other: "Isla Kerr", Day: "2024-04-25"})
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Isla Kerr", "Isla Ross"}, Helpers: []string{"Bo"}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "25", Other: "Isla Kerr", Day: "2024-04-25"})
 	for row, want := range map[string]string{",ISLA ROSS TOPUP": "unmatched", "Isla Ross,": "unmatched", ",I KERR": "known"} {
 		q := api.BankImportRequest{Layout: keepSigns, DryRun: true}
 		k.wantBilled(row, k.importLines(k.ana, q, "2024-04-28,25,"+row+",\n").Lines[0].Status, want)
@@ -220,7 +223,7 @@ func TestTypedDepositIsNotAnotherMembersTransfer(t *testing.T) {
 
 func TestFeeOnAPaymentOutIsNotThePayees(t *testing.T) {
 	k := newBookkeeping(t)
-	k.do(wish.BookInvoice{Party: "Farm", New: true, Unit: "euro", Total: "15", Day: "2024-05-01"})
+	k.do(orders.BookInvoice{Party: "Farm", New: true, Unit: "euro", Total: "15", Day: "2024-05-01"})
 	q := api.BankImportRequest{Account: "Current", Layout: keepSigns, Assign: []api.BankChoice{{Line: 1, Other: "Farm"}},
 		File: []byte("Date,Name,Amount,Fee\n2024-05-14,Farm,-15.00,-2.00\n")}
 	askBank(k.ana, api.BankImportRoute, q)
@@ -232,8 +235,8 @@ func TestFeeOnAPaymentOutIsNotThePayees(t *testing.T) {
 func TestRememberedRentIsNoChequeForRepairs(t *testing.T) {
 	k := newBookkeeping(t)
 	k.importLine("2020-04-18,-40,Hall,,rent", "treasury")
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "40", Out: true, Other: "treasury", Day: "2020-05-18",
-		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"repairs"}, Attached: wish.Described("Cheque 125")}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "40", Out: true, Other: "treasury", Day: "2020-05-18",
+		EntryPurpose: banking.EntryPurpose{Categories: &[]string{"repairs"}, Attached: payments.Described("Cheque 125")}})
 	for _, day := range []string{"2020-05-18", "2020-05-20"} {
 		k.wantBilled(day, k.importLines(k.ana, api.BankImportRequest{DryRun: true}, day+",-40,Hall,,\n").Lines[0].Status, "new")
 	}

@@ -5,9 +5,15 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/format/statement"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/payroll"
+	"coop/node/service/people"
+	"coop/node/service/work"
+	"coop/node/service/years"
 	"coop/ui/api"
 )
 
@@ -42,7 +48,7 @@ func TestYearEndNamesAPaymentWithoutAnInvoice(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	receive := func(number, total, day string) string {
-		return k.do(wish.BookInvoice{Party: "Hall", New: true, Unit: "euro", Number: &number, Total: total, Day: day,
+		return k.do(orders.BookInvoice{Party: "Hall", New: true, Unit: "euro", Number: &number, Total: total, Day: day,
 			Category: new("rent")})
 	}
 	supplier := askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: receive("1", "40", "2020-01-02")}).Supplier.ID.String()
@@ -56,7 +62,7 @@ func TestYearEndNamesAPaymentWithoutAnInvoice(t *testing.T) {
 func TestMemberWithAnInitialIsNotNamed(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.do(wish.Rename{Name: "Siân O'Neill"})
+	k.do(people.Rename{Name: "Siân O'Neill"})
 	k.importLines(k.ana, api.BankImportRequest{Names: true, MatchCategories: true, Layout: keepSigns},
 		"2020-01-06,5.00,S O'NEILL,Gift,Donations\n")
 	wantStrings(t, k.posted(), "5.00 treasury donations")
@@ -75,7 +81,7 @@ func TestPrepaymentIsNoTransferToMake(t *testing.T) {
 	k := newBilling(t)
 	k.importLine("2024-01-09,50.00,Elm,,", "Elm")
 	s := k.ana.See()
-	k.wantBilled("credit and transfers", []any{desk.OwedTo(s.State, "euro", s.Clients()[0].ID), desk.SupplierDebts(s.State)}, "[5000 []]")
+	k.wantBilled("credit and transfers", []any{debts.OwedTo(s.State, "euro", work.Clients(s)[0].ID), debts.SupplierDebts(s.State)}, "[5000 []]")
 	k.wantBilled("the optional refund", askBank(k.ana, api.BankRoute, api.Nothing{}).Credits[0].Amount, "50.00")
 }
 
@@ -83,11 +89,11 @@ func TestCustomerOwesDespiteABounceAndAWaitingCreditNote(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	cmd := wish.BookInvoice{Issued: true, Party: "School", New: true, Unit: "euro", Number: new("1"), Total: "3390",
+	cmd := orders.BookInvoice{Issued: true, Party: "School", New: true, Unit: "euro", Number: new("1"), Total: "3390",
 		Day: "2020-01-02", Category: new("sales")}
 	show := func(id string) api.InvoiceResponse { return askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: id}) }
 	id := k.do(cmd)
-	paid := k.do(wish.EnterBankLine{Account: "Current", Amount: "3390", Other: "School", Day: "2020-02-01"})
+	paid := k.do(banking.EnterBankLine{Account: "Current", Amount: "3390", Other: "School", Day: "2020-02-01"})
 	k.wantBilled("the entry of a record", askBank(k.ana, api.BookEntryRoute, api.IDRequest{ID: paid}).Day, "2020-02-01")
 	k.importLine("2020-02-03,-3390.00,School,,", show(id).Supplier.ID.String())
 	k.wantBilled("doubts", askBank(k.ana, api.YearRoute, api.YearRequest{Year: "2020"}).Duplicates, "[]")
@@ -100,11 +106,11 @@ func TestImportFindsOrQuestionsWhatWasTyped(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.pass(wish.ProposePayRate{Title: "Pay", Amount: "15 euro", From: "2020-01-01"})
-	k.ana.Does(wish.AdvanceWage{Who: "Bo", Amount: "150", Account: "Current", Day: "2024-03-05"})
-	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "treasury", Day: "2024-03-05"})
-	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "960", Out: true, Other: "treasury", Day: "2024-02-05",
-		EntryPurpose: wish.EntryPurpose{Attached: wish.Attached{Description: new("Cheque 500123")}}})
+	k.pass(payroll.ProposePayRate{Title: "Pay", Amount: "15 euro", From: "2020-01-01"})
+	k.ana.Does(payroll.AdvanceWage{Who: "Bo", Amount: "150", Account: "Current", Day: "2024-03-05"})
+	k.ana.Does(banking.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "treasury", Day: "2024-03-05"})
+	k.ana.Does(banking.EnterBankLine{Account: "Current", Amount: "960", Out: true, Other: "treasury", Day: "2024-02-05",
+		EntryPurpose: banking.EntryPurpose{Attached: payments.Attached{Description: new("Cheque 500123")}}})
 	file := "Date,Name,Description,Amount\n2024-03-06,BO,Advance,-150.00\n2024-03-06,,500123,-960.00\n2024-03-07,Shop,,-70.00\n"
 	lines := askBank(k.ana, api.BankImportRoute, api.BankImportRequest{DryRun: true, Account: "Current", Layout: keepSigns,
 		File: []byte(file)}).Lines
@@ -116,10 +122,10 @@ func TestReturnWaitsForItsTopUp(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "180", Other: "Ana", Day: "2020-01-02"})
-	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "240", Other: "Ana", Day: "2020-07-07"})
-	back := wish.EnterBankLine{Account: "Current", Amount: "240", Out: true, Other: "Ana", Day: "2020-07-09",
-		EntryPurpose: wish.EntryPurpose{Returned: true}}
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "180", Other: "Ana", Day: "2020-01-02"})
+	k.ana.Does(banking.EnterBankLine{Account: "Current", Amount: "240", Other: "Ana", Day: "2020-07-07"})
+	back := banking.EnterBankLine{Account: "Current", Amount: "240", Out: true, Other: "Ana", Day: "2020-07-09",
+		EntryPurpose: banking.EntryPurpose{Returned: true}}
 	k.ana.Refuses(back, "bank/top-up-waits")
 	k.countersign()
 	k.do(back)
@@ -131,7 +137,7 @@ func TestInvoiceAfterTheAuditIsNotJoinedToItsPayment(t *testing.T) {
 	k.receiveAs("2020-12-10", "150", "services")
 	k.bill("early", "150", "2020-12-01")
 	nodetest.Decide([]string{"office:Bo,auditor"}, k.ana.House, k.bo.House)
-	k.bo.Does(wish.SignYear{Year: "2020", Incomplete: true})
+	k.bo.Does(years.SignYear{Year: "2020", Incomplete: true})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.bill("late", "150", "2020-12-02")
 	joins := map[string]bool{}

@@ -9,10 +9,11 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/category"
 	"coop/crdt/text"
-	"coop/node/desk"
 	"coop/node/format/statement"
-	"coop/node/reconcile"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/banking/reconcile"
+	"coop/node/view"
 )
 
 type (
@@ -134,13 +135,13 @@ type (
 
 // bankMemory returns what this computer remembers from earlier imports.
 func (s *Server) bankMemory(ctx context.Context) (m reconcile.Memory, err error) {
-	unread := s.node.Read(ctx, func(*desk.View) { m, err = s.node.BankMemory() })
+	unread := s.node.Read(ctx, func(*view.View) { m, err = s.node.BankMemory() })
 	return m, cmp.Or(unread, err)
 }
 
 func (s *Server) bankNotes(ctx context.Context, _ Nothing) (out BankNotesResponse, err error) {
 	m, err := s.bankMemory(ctx)
-	unread := s.node.Read(ctx, func(v *desk.View) { out = s.presenterOf(v).BankNotes(m) })
+	unread := s.node.Read(ctx, func(v *view.View) { out = s.presenterOf(v).BankNotes(m) })
 	return out, cmp.Or(err, unread)
 }
 
@@ -216,7 +217,7 @@ func (s *Server) readStatement(ctx context.Context, q BankImportRequest, in *rec
 	var unread error
 	f, layout, err := readRemembered(memory, q.File, q.Layout, func(f statement.File) (account record.ID) {
 		in.File = f
-		unread = s.node.Read(ctx, func(v *desk.View) {
+		unread = s.node.Read(ctx, func(v *view.View) {
 			if v.State != nil {
 				account = in.AccountID(v)
 			}
@@ -238,7 +239,7 @@ func (s *Server) readStatement(ctx context.Context, q BankImportRequest, in *rec
 // importStatement imports a bank statement or previews the import. The file is parsed outside the event loop.
 func (s *Server) importStatement(ctx context.Context, q BankImportRequest) (out BankImportResponse, err error) {
 	q.LimitMemory(ctx)
-	cmd := &wish.ImportStatement{Input: q.input()}
+	cmd := &banking.ImportStatement{Input: q.input()}
 	if cmd.Memory, err = s.bankMemory(ctx); err != nil {
 		return out, err
 	}
@@ -253,14 +254,14 @@ func (s *Server) importStatement(ctx context.Context, q BankImportRequest) (out 
 		return out, err
 	}
 	if q.DryRun {
-		err = s.readKnown(ctx, func(v *desk.View) (err error) {
+		err = s.readKnown(ctx, func(v *view.View) (err error) {
 			cmd.Plan, err = reconcile.Make(v, cmd.Input)
 			out = describeBankImport(s.presenterOf(v), cmd, reading)
 			return err
 		})
 		return out, err
 	}
-	_, err = s.node.Do(ctx, cmd, func(v *desk.View, ids []record.ID, refused error) {
+	_, err = s.node.Do(ctx, cmd, func(v *view.View, ids []record.ID, refused error) {
 		cmd.File.Statements = nil
 		if refused == nil { // the plan has a copy of the lines
 			out = describeBankImport(s.presenterOf(v), cmd, reading)
@@ -276,7 +277,7 @@ func (s *Server) importStatement(ctx context.Context, q BankImportRequest) (out 
 	})
 }
 
-func describeBankImport(pr *Presenter, cmd *wish.ImportStatement, reading BankReading) BankImportResponse {
+func describeBankImport(pr *Presenter, cmd *banking.ImportStatement, reading BankReading) BankImportResponse {
 	p := cmd.Plan
 	out := BankImportResponse{Format: cmd.File.Format, Lines: []BankLine{}, Counts: map[string]int{},
 		Pending: cmd.File.Pending,
@@ -285,7 +286,7 @@ func describeBankImport(pr *Presenter, cmd *wish.ImportStatement, reading BankRe
 		out.Signs = true
 	}
 	out.Warnings, out.Questioned = appendEach(nil, p.Warnings, pr.localize), p.Questioned
-	if a, err := desk.FindBankAccount(pr.State, p.Account.ID.String()); err == nil {
+	if a, err := accounts.FindBankAccount(pr.State, p.Account.ID.String()); err == nil {
 		out.Account = new(describeBankAccount(pr, a))
 	}
 	if p.Opening != nil {
@@ -317,7 +318,7 @@ func categoryWords(pr *Presenter, lines []reconcile.Line) (all []CategoryWord) {
 	seen := map[string]bool{"": true}
 	for i := 0; i < len(lines) && len(all) < category.MaxCategories; i++ {
 		if word := lines[i].Category; !seen[word] {
-			c, _ := desk.FindCategory(pr.State, pr.EnglishCategory(word))
+			c, _ := accounts.FindCategory(pr.State, pr.EnglishCategory(word))
 			seen[word], all = true, append(all, CategoryWord{word, string(c.Code)})
 		}
 	}

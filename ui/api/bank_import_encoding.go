@@ -6,8 +6,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/format/statement"
-	"coop/node/reconcile"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/banking/reconcile"
 )
 
 // readRemembered is [reconcile.Memory.ReadFor], and also applies the encoding that was chosen for the file's account.
@@ -46,7 +46,7 @@ func encodingOf(m reconcile.Memory, account record.ID) string {
 }
 
 // learnLayout is [reconcile.Memory.Learn], and also saves the account's encoding. A file in UTF-8 does not erase it.
-func learnLayout(m *reconcile.Memory, q BankImportRequest, cmd *wish.ImportStatement, used statement.Layout) {
+func learnLayout(m *reconcile.Memory, q BankImportRequest, cmd *banking.ImportStatement, used statement.Layout) {
 	account := cmd.Plan.Account.ID
 	if q.Forget {
 		m.Layouts = slices.Clone(m.Layouts)

@@ -7,14 +7,14 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/node/format/charset"
 	"coop/node/format/statement"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/api"
 )
 
 func TestEachAccountRemembersItsEncoding(t *testing.T) {
 	const savingsIBAN = "DE02100100100006820101"
 	ana, bo := newBankers(t)
-	savings := ana.Does(wish.ProposeBankAccount{Name: "Savings", IBAN: savingsIBAN})
+	savings := ana.Does(banking.ProposeBankAccount{Name: "Savings", IBAN: savingsIBAN})
 	for _, voter := range []banker{ana, bo} {
 		nodetest.AwaitSame(ana.House, bo.House)
 		voter.Votes(savings, "yes")

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/accounts"
 )
 
 // maxImports is how many of an account's imports a response lists.
@@ -25,7 +25,7 @@ type StatementImport struct {
 }
 
 // latestImports returns those of an account's latest imports that still have entries, or were undone.
-func (pr *Presenter) latestImports(a desk.BankAccount) (all []StatementImport) {
+func (pr *Presenter) latestImports(a accounts.BankAccount) (all []StatementImport) {
 	if !pr.State.People.Has(member.BooksInAnyOrder) {
 		return nil
 	}

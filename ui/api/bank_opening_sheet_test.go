@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/years"
 	"coop/ui/api"
 )
 
@@ -12,7 +12,7 @@ func TestEarlierStatementKeepsTheOpeningSheet(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeOpening{Day: "2019-12-31", Table: []byte("Name,Balance\nCurrent,4200\nBo,100\n")})
+	k.pass(years.ProposeOpening{Day: "2019-12-31", Table: []byte("Name,Balance\nCurrent,4200\nBo,100\n")})
 	out := askBank(k.ana, api.BankImportRoute, api.BankImportRequest{Account: "Current",
 		File:   []byte("Date,Name,Amount,Balance\n2019-12-28,Bo,100,4200\n2020-01-05,Bank,-5,4195\n"),
 		Assign: []api.BankChoice{{Line: 1, Other: "Bo"}, {Line: 2, Other: "treasury"}}})

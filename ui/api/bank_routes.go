@@ -1,6 +1,6 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/banking"
 
 // The routes for bank and cash accounts.
 var (
@@ -23,17 +23,17 @@ var (
 
 // bankCommands lists the commands for bank and cash accounts.
 var bankCommands = []CommandSpec{
-	declareCommand[wish.ProposeBankAccount]("propose-bank-account",
+	declareCommand[banking.ProposeBankAccount]("propose-bank-account",
 		"propose a bank account or cash box, or new bank details"),
-	declareCommand[wish.EnterBankLine]("enter-bank-line",
+	declareCommand[banking.EnterBankLine]("enter-bank-line",
 		"sign one entry of a cash box or bank account, as a treasurer"),
-	declareCommand[wish.StateBankBalance]("state-bank-balance",
+	declareCommand[banking.StateBankBalance]("state-bank-balance",
 		"sign the balance of a bank account or cash box on a day"),
-	declareCommand[wish.ConfirmBankEntries]("confirm-bank-entries",
+	declareCommand[banking.ConfirmBankEntries]("confirm-bank-entries",
 		"give the second signature for entries and balances"),
-	declareCommand[wish.AssignBankEntry]("assign-bank-entry",
+	declareCommand[banking.AssignBankEntry]("assign-bank-entry",
 		"sign another account for a waiting or unidentified entry"),
-	declareCommand[wish.DiscardBankEntries]("discard-bank-entries", "remove waiting entries, as a treasurer"),
-	declareCommand[wish.RequestPayout]("request-payout", "ask for some of the user's balance to be paid out"),
-	declareCommand[wish.DeclinePayout]("decline-payout", "return a requested payout to the person's balance"),
+	declareCommand[banking.DiscardBankEntries]("discard-bank-entries", "remove waiting entries, as a treasurer"),
+	declareCommand[banking.RequestPayout]("request-payout", "ask for some of the user's balance to be paid out"),
+	declareCommand[banking.DeclinePayout]("decline-payout", "return a requested payout to the person's balance"),
 }

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/api"
 )
 
@@ -17,7 +17,7 @@ func TestEachPaymentForASaleCountsOnce(t *testing.T) {
 	for range 4 {
 		refs = append(refs, ana.sale(c.do(c.ana, sellOne("oil"))).Reference)
 	}
-	typed := wish.EnterBankLine{Amount: "4", Other: refs[0], Day: "2020-01-02"}
+	typed := banking.EnterBankLine{Amount: "4", Other: refs[0], Day: "2020-01-02"}
 	c.do(c.ana, typed)
 	bo.confirmAll(ana)
 	rows := "2020-01-06,4.00,,Zelda,,MobilePay\n2020-01-07,8.00,,Yan,," + refs[1] + " " + refs[2] +

@@ -4,7 +4,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/accounts"
 )
 
 func bankSubject() subject {
@@ -35,8 +35,8 @@ type bankAccountRow struct {
 }
 
 func bankAccountRows(pr *Presenter, p *rowPage) error {
-	for _, a := range desk.BankAccounts(pr.State) {
-		details := pr.BankDetailsOf(a.Details)
+	for _, a := range accounts.BankAccounts(pr.State) {
+		details := accounts.BankDetailsOf(pr.View, a.Details)
 		p.add(bankAccountRow{describeBankAccount(pr, a), details.Holder, details.BIC})
 	}
 	return nil

@@ -13,9 +13,13 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/format/statement"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -39,10 +43,10 @@ func newBankers(t testing.TB) (ana, bo banker) {
 	join := func(h *nodetest.House) banker {
 		return banker{h, t, api.Direct(api.New(h.Node, words.English, api.Process{})), street}
 	}
-	id := first.Does(wish.ProposeBankAccount{Name: "Current", IBAN: coopIBAN})
+	id := first.Does(banking.ProposeBankAccount{Name: "Current", IBAN: coopIBAN})
 	for _, h := range []*nodetest.House{first, others[0]} {
 		nodetest.AwaitSame(first, others[0])
-		h.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+		h.Does(decide.Vote{Proposal: id.String(), Option: "yes"})
 	}
 	nodetest.AwaitSame(first, others[0])
 	return join(first), join(others[0])
@@ -74,7 +78,7 @@ func (b banker) importStatement(other banker, rows, want string, choices ...api.
 }
 
 func (b banker) confirmAll(other banker) {
-	var cmd wish.ConfirmBankEntries
+	var cmd banking.ConfirmBankEntries
 	entries := askBank(b, api.BankEntriesRoute, api.BankEntriesRequest{})
 	for _, e := range entries.Waiting {
 		cmd.Entries = append(cmd.Entries, e.ID.String())
@@ -96,9 +100,9 @@ func (b banker) wantBalance(want string) {
 	}
 }
 
-func (b banker) hasTask(kind desk.TaskKind) bool {
-	return nodetest.Ask(b.House, func(v *desk.View) (found bool) {
-		for _, list := range v.Tasks() {
+func (b banker) hasTask(kind view.TaskKind) bool {
+	return nodetest.Ask(b.House, func(v *view.View) (found bool) {
+		for _, list := range service.Tasks(v) {
 			found = found || list.Kind == kind
 		}
 		return found
@@ -117,7 +121,7 @@ func TestOverlappingStatementsPostOnce(t *testing.T) {
 	second := "2020-01-09,-4.90,195.10,Bank,,Fee\n2020-01-10,20.00,215.10,B Lindqvist," + senderIBAN + ",Quince\n"
 	ana.importStatement(bo, first, "new Bo, unmatched suspense")
 	ana.wantBalance("0.00 3 ")
-	if !bo.hasTask(desk.TaskConfirmBank) || ana.hasTask(desk.TaskConfirmBank) {
+	if !bo.hasTask(banking.TaskConfirmBank) || ana.hasTask(banking.TaskConfirmBank) {
 		t.Error("only Bo should be asked to confirm")
 	}
 	ana.importStatement(bo, first+second, "known Bo, known suspense, new treasury, new Bo", api.BankChoice{Line: 3, Other: "treasury"})
@@ -139,17 +143,17 @@ func TestOverlappingStatementsPostOnce(t *testing.T) {
 	bo.confirmAll(ana)
 	ana.wantBalance("210.20 0 2020-01-10")
 
-	bo.Does(wish.RequestPayout{Amount: "30"})
+	bo.Does(banking.RequestPayout{Amount: "30"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	if !ana.hasTask(desk.TaskPayOut) {
+	if !ana.hasTask(banking.TaskPayOut) {
 		t.Error("Ana is not asked to send the payout")
 	}
 	paid := ana.importStatement(bo, ana.Now().Format(time.DateOnly)+",-30.00,,B Lindqvist,"+senderIBAN+",\n", "new suspense")
-	if bo.confirmAll(ana); paid.Lines[0].PayoutTo == nil || ana.hasTask(desk.TaskPayOut) {
+	if bo.confirmAll(ana); paid.Lines[0].PayoutTo == nil || ana.hasTask(banking.TaskPayOut) {
 		t.Errorf("the payout is still open: %+v", paid.Lines)
 	}
 
-	nodetest.Ask(bo.House, func(v *desk.View) bool {
+	nodetest.Ask(bo.House, func(v *view.View) bool {
 		for ref := range history.Ref(v.Coop.History().Len()) {
 			for _, secret := range []string{senderIBAN, "Lindqvist", "Stranger", "Quince"} {
 				if r := v.Load(ref); bytes.Contains(r.Body, []byte(secret)) {
@@ -191,8 +195,8 @@ func TestUnfittingStatementsAreRefused(t *testing.T) {
 
 type newSupplier order.SupplierBody
 
-func (cmd newSupplier) Records(*wish.Author) ([]wish.Unsigned, error) {
-	return []wish.Unsigned{{Kind: order.KindSupplier, Body: record.MarshalFields(cmd)}}, nil
+func (cmd newSupplier) Records(*command.Author) ([]command.Unsigned, error) {
+	return []command.Unsigned{{Kind: order.KindSupplier, Body: record.MarshalFields(cmd)}}, nil
 }
 
 func TestStatementPaysSupplier(t *testing.T) {
@@ -202,14 +206,14 @@ func TestStatementPaysSupplier(t *testing.T) {
 	ana, bo := newBankers(t)
 	ana.Does(newSupplier{Name: "North Mill", Unit: "euro"})
 	ana.importStatement(bo, "2020-01-02,-12.00,,NORTH MILL LTD,,17\n2020-01-03,-7.00,,Someone,,\n", "new North Mill, unmatched suspense")
-	ana.Does(wish.EnterBankLine{Amount: "42", Other: "North Mill", Day: "2020-01-04"})
+	ana.Does(banking.EnterBankLine{Amount: "42", Other: "North Mill", Day: "2020-01-04"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	bo.confirmAll(ana)
-	if !ana.hasTask(desk.TaskPaySupplier) {
+	if !ana.hasTask(banking.TaskPaySupplier) {
 		t.Error("Ana is not asked to pay the supplier")
 	}
 	ana.importStatement(bo, "2020-01-05,-30.00,,,,Flour\n", "new North Mill")
-	if bo.confirmAll(ana); ana.hasTask(desk.TaskPaySupplier) {
+	if bo.confirmAll(ana); ana.hasTask(banking.TaskPaySupplier) {
 		t.Error("the supplier is still owed money")
 	}
 }
@@ -245,14 +249,14 @@ func TestEntriesLeaveSuspense(t *testing.T) {
 		"unmatched suspense, unmatched suspense")
 	bo.confirmAll(ana)
 	posted := askBank(ana, api.BankEntriesRoute, api.BankEntriesRequest{}).Posted
-	if !ana.hasTask(desk.TaskAssignBank) || bo.hasTask(desk.TaskAssignBank) || !posted[0].Unidentified {
+	if !ana.hasTask(banking.TaskAssignBank) || bo.hasTask(banking.TaskAssignBank) || !posted[0].Unidentified {
 		t.Fatalf("the treasurer alone should be asked to assign %+v", posted)
 	}
-	ana.Refuses(wish.AssignBankEntry{Entry: posted[2].ID.Short(), Other: "Bo"}, "bank/booked")
-	ana.Does(wish.AssignBankEntry{Entry: posted[0].ID.Short(), Other: "treasury"})
-	ana.Does(wish.AssignBankEntry{Entry: posted[1].ID.Short(), Other: "Ana"})
+	ana.Refuses(banking.AssignBankEntry{Entry: posted[2].ID.Short(), Other: "Bo"}, "bank/booked")
+	ana.Does(banking.AssignBankEntry{Entry: posted[0].ID.Short(), Other: "treasury"})
+	ana.Does(banking.AssignBankEntry{Entry: posted[1].ID.Short(), Other: "Ana"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	if ana.hasTask(desk.TaskAssignBank) || !bo.hasTask(desk.TaskConfirmBank) {
+	if ana.hasTask(banking.TaskAssignBank) || !bo.hasTask(banking.TaskConfirmBank) {
 		t.Error("it should be Bo's turn")
 	}
 	bo.confirmAll(ana)
@@ -286,5 +290,5 @@ func TestTopUpIsNotRefundable(t *testing.T) {
 	if p := askBank(bo, api.PaymentRoute, api.IDRequest{ID: id}); p.Left != "" {
 		t.Errorf("%s can be refunded", p.Left)
 	}
-	bo.Refuses(wish.Reverse{Payment: id}, "bank/no-refund")
+	bo.Refuses(payments.Reverse{Payment: id}, "bank/no-refund")
 }

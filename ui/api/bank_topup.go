@@ -10,10 +10,10 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/format/statement"
-	"coop/node/reconcile"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/banking/reconcile"
 )
 
 type (
@@ -63,7 +63,7 @@ func getTopUp(pr *Presenter, q TopUpRequest) (out TopUpResponse, err error) {
 		Withdrawable: pr.amount(free, a.Unit)}
 	sum := ""
 	if strings.TrimSpace(q.Amount) != "" {
-		u, n, err := wish.ReadAmount(pr.State, q.Amount, a.Unit)
+		u, n, err := command.ReadAmount(pr.State, q.Amount, a.Unit)
 		if err != nil {
 			return out, err
 		}
@@ -73,7 +73,7 @@ func getTopUp(pr *Presenter, q TopUpRequest) (out TopUpResponse, err error) {
 		}
 		out.Amount = pr.amount(n, a.Unit)
 	}
-	details := pr.BankDetailsOf(a.Details)
+	details := accounts.BankDetailsOf(pr.View, a.Details)
 	// Another program may have written the details, and a line break in them would shift the fields of the code.
 	out.Holder, out.BIC = text.Line(details.Holder), statement.NormalizeAccount(details.BIC)
 	if !statement.ValidIBAN(details.IBAN) {
@@ -109,13 +109,13 @@ func epcCode(to BankDetails, sum string, remittance ...string) string {
 }
 
 // topUpAccount returns the named account, or else the first with bank details, or else the first.
-func topUpAccount(pr *Presenter, typed string) (desk.BankAccount, error) {
-	all := desk.BankAccounts(pr.State)
+func topUpAccount(pr *Presenter, typed string) (accounts.BankAccount, error) {
+	all := accounts.BankAccounts(pr.State)
 	if typed != "" || len(all) == 0 {
-		return desk.FindBankAccount(pr.State, typed)
+		return accounts.FindBankAccount(pr.State, typed)
 	}
 	for _, a := range all {
-		if pr.BankDetailsOf(a.Details).IBAN != "" {
+		if accounts.BankDetailsOf(pr.View, a.Details).IBAN != "" {
 			return a, nil
 		}
 	}

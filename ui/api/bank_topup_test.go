@@ -5,14 +5,14 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/api"
 )
 
 func TestTopUpDetailsSuitAccountNumber(t *testing.T) {
 	t.Parallel()
 	ana, bo := newBankers(t)
-	topUp := func(cmd wish.ProposeBankAccount) api.TopUpResponse {
+	topUp := func(cmd banking.ProposeBankAccount) api.TopUpResponse {
 		cmd.Name = "Current"
 		id := ana.Does(cmd)
 		ana.Votes(id, "yes")
@@ -21,14 +21,14 @@ func TestTopUpDetailsSuitAccountNumber(t *testing.T) {
 		return askBank(bo, api.TopUpRoute, api.TopUpRequest{})
 	}
 	const swiss, british = "CH9300762011623852957", "20-00-00 55779911"
-	if out := topUp(wish.ProposeBankAccount{IBAN: swiss}); out.Code != "" || !out.NeedsBIC {
+	if out := topUp(banking.ProposeBankAccount{IBAN: swiss}); out.Code != "" || !out.NeedsBIC {
 		t.Errorf("without a BIC: %+v", out)
 	}
-	if out := topUp(wish.ProposeBankAccount{IBAN: swiss, BIC: "POFICHBE"}); !strings.Contains(out.Code, "POFICHBE") {
+	if out := topUp(banking.ProposeBankAccount{IBAN: swiss, BIC: "POFICHBE"}); !strings.Contains(out.Code, "POFICHBE") {
 		t.Errorf("with a BIC: %+v", out)
 	}
-	if out := topUp(wish.ProposeBankAccount{Number: british}); out.Number != british || out.IBAN+out.Code != "" {
+	if out := topUp(banking.ProposeBankAccount{Number: british}); out.Number != british || out.IBAN+out.Code != "" {
 		t.Errorf("with a sort code: %+v", out)
 	}
-	ana.Refuses(wish.ProposeBankAccount{Name: "Current", Number: "CH9300762011623852975"}, "bank/national-number")
+	ana.Refuses(banking.ProposeBankAccount{Name: "Current", Number: "CH9300762011623852975"}, "bank/national-number")
 }

@@ -7,8 +7,8 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/debts"
+	"coop/node/service/years"
 )
 
 type (
@@ -64,7 +64,7 @@ type (
 
 func listUnpaid(pr *Presenter, _ Nothing) (UnpaidResponse, error) {
 	out := UnpaidResponse{Unpaid: []Unpaid{}}
-	for _, u := range desk.AllUnpaid(pr.State) {
+	for _, u := range debts.AllUnpaid(pr.State) {
 		row, list := pr.unpaid(u), &out.Unpaid
 		row.MaybePaid = pr.possiblePayments(u)
 		if u.Kind == "dues" {
@@ -79,10 +79,10 @@ func listUnpaid(pr *Presenter, _ Nothing) (UnpaidResponse, error) {
 
 // UnpaidChoices is like [UnpaidRoute], without the possible payments.
 func (pr *Presenter) UnpaidChoices() []Unpaid {
-	return keep(convertAll(desk.AllUnpaid(pr.State), pr.unpaid), pr.seesUnpaid)
+	return keep(convertAll(debts.AllUnpaid(pr.State), pr.unpaid), pr.seesUnpaid)
 }
 
-func (pr *Presenter) unpaid(u desk.Unpaid) Unpaid {
+func (pr *Presenter) unpaid(u debts.Unpaid) Unpaid {
 	out := Unpaid{ID: u.ID, Kind: u.Kind, What: pr.localize(u.What), Who: pr.who(u.Party),
 		Due:  pr.amount(u.Left, u.Unit),
 		Unit: u.Unit}
@@ -95,12 +95,12 @@ func (pr *Presenter) unpaid(u desk.Unpaid) Unpaid {
 	return out
 }
 
-func (pr *Presenter) possiblePayments(u desk.Unpaid) (all []PossiblePayment) {
+func (pr *Presenter) possiblePayments(u debts.Unpaid) (all []PossiblePayment) {
 	if !pr.Sees(pr.State.People.Coop) {
 		return nil
 	}
-	for _, k := range desk.MaybePaid(pr.State, desk.OwedCacheOf(pr.View), u) {
-		closed := facts.CountedInClosedYear(pr.View, u, k)
+	for _, k := range debts.MaybePaid(pr.State, debts.OwedCacheOf(pr.View), u) {
+		closed := years.CountedInClosedYear(pr.View, u, k)
 		mayJoin := !closed && bank.SignersOf(pr.State.People).IsTreasurer(pr.Me.ID)
 		all = append(all, PossiblePayment{bookEntry(pr, pr.State.Bank.PaymentOf(k)), u.ID, mayJoin, closed})
 	}
@@ -109,11 +109,11 @@ func (pr *Presenter) possiblePayments(u desk.Unpaid) (all []PossiblePayment) {
 
 // settlement describes a debt u of which all but Left is filled in. It consists of the causes in its party's account.
 // It returns nil in a currency without a bank account or cash box.
-func (pr *Presenter) settlement(u desk.Unpaid, causes ...record.ID) *Settlement {
+func (pr *Presenter) settlement(u debts.Unpaid, causes ...record.ID) *Settlement {
 	if !pr.State.Bank.Holds(pr.State.Ledger, u.Unit) {
 		return nil
 	}
-	x := desk.OwedCacheOf(pr.View).Settlement(pr.State, u, causes...)
+	x := debts.OwedCacheOf(pr.View).Settlement(pr.State, u, causes...)
 	u.Left = x.Left
 	out := &Settlement{Status: "paid", Due: pr.amount(max(u.Left, -u.Left), u.Unit), Assumed: x.Assumed}
 	for i := 0; i < len(x.Lines) && pr.Sees(pr.State.People.Coop); i++ {
@@ -135,8 +135,8 @@ func (pr *Presenter) invoiceSettlement(in invoice.Invoice) *Settlement {
 		return nil
 	}
 	if held := pr.State.Allowances.Held(in.ID, in.Supplier); held > 0 && held == in.Owed() {
-		debts := desk.OwedCacheOf(pr.View).In(pr.State, ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier})
-		if !slices.ContainsFunc(debts, func(o desk.Owed) bool { return o.Cause == in.ID }) &&
+		owed := debts.OwedCacheOf(pr.View).In(pr.State, ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier})
+		if !slices.ContainsFunc(owed, func(o debts.Owed) bool { return o.Cause == in.ID }) &&
 			pr.State.Bank.Holds(pr.State.Ledger, in.Unit) { // it is not in the books, so nothing has paid it
 			return &Settlement{Status: "unpaid", Due: pr.amount(held, in.Unit)}
 		}
@@ -145,11 +145,11 @@ func (pr *Presenter) invoiceSettlement(in invoice.Invoice) *Settlement {
 	for _, p := range in.Parts {
 		causes = append(causes, p.Order)
 	}
-	total := -desk.OwedAfterCredits(pr.State, in)
-	u := desk.Unpaid{Kind: "invoice", ID: in.ID, Party: in.Supplier, Day: in.Day, Unit: in.Unit, Total: total}
+	total := -debts.OwedAfterCredits(pr.State, in)
+	u := debts.Unpaid{Kind: "invoice", ID: in.ID, Party: in.Supplier, Day: in.Day, Unit: in.Unit, Total: total}
 	out := pr.settlement(u, causes...)
 	if out != nil {
-		out.Warning = pr.localize(desk.InOpeningBalance(pr.State, in))
+		out.Warning = pr.localize(debts.InOpeningBalance(pr.State, in))
 	}
 	return out
 }
@@ -157,7 +157,7 @@ func (pr *Presenter) invoiceSettlement(in invoice.Invoice) *Settlement {
 // paidDebts leaves out the IDs that are no debts, which the rules do not check.
 func (pr *Presenter) paidDebts(pays []bank.Paid, unit string) (all []PaidDebt) {
 	for _, paid := range pays {
-		if u, ok := desk.Debt(pr.State, paid.Debt); ok {
+		if u, ok := debts.Debt(pr.State, paid.Debt); ok {
 			all = append(all, PaidDebt{paid.Debt, pr.localize(u.What), pr.amount(paid.Amount, unit)})
 		}
 	}
@@ -166,8 +166,8 @@ func (pr *Presenter) paidDebts(pays []bank.Paid, unit string) (all []PaidDebt) {
 
 // DebtChoices returns the latest debts of a party that an entry can name, paid or not. Each has its total as its due.
 func (pr *Presenter) DebtChoices(party record.ID, unit string) []Unpaid {
-	debts := desk.LatestDebts(pr.State, ledger.AccountKey{Unit: unit, Owner: party})
-	return convertAll(debts, func(u desk.Unpaid) Unpaid {
+	owed := debts.LatestDebts(pr.State, ledger.AccountKey{Unit: unit, Owner: party})
+	return convertAll(owed, func(u debts.Unpaid) Unpaid {
 		u.Left = u.Total
 		return pr.unpaid(u)
 	})

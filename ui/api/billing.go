@@ -14,8 +14,12 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
-	"coop/node/desk"
 	"coop/node/format/statement"
+	"coop/node/service/accounts"
+	"coop/node/service/billing"
+	"coop/node/service/debts"
+	"coop/node/service/work"
+	"coop/node/view"
 )
 
 type (
@@ -132,7 +136,7 @@ type (
 )
 
 func getClientInvoice(pr *Presenter, q IDRequest) (ClientInvoice, error) {
-	in, err := desk.FindInvoice(pr.State, q.ID)
+	in, err := debts.FindInvoice(pr.State, q.ID)
 	if err == nil && !pr.State.Invoices.Bills.Has(in.ID) {
 		err = reason.New("billing/written-elsewhere")
 	}
@@ -144,15 +148,15 @@ func getClientInvoice(pr *Presenter, q IDRequest) (ClientInvoice, error) {
 
 func clientInvoice(pr *Presenter, in invoice.Invoice) ClientInvoice {
 	b, _ := pr.State.Invoices.Bills.Get(in.ID)
-	out := describeBill(pr, in, b, pr.InvoiceDetails(b), pr.State.Invoices.HoursOf(in.ID))
+	out := describeBill(pr, in, b, billing.InvoiceDetails(pr.View, b), pr.State.Invoices.HoursOf(in.ID))
 	for c := range pr.State.Invoices.CreditsOf(in.ID) {
 		out.Credits = append(out.Credits, invoiceLink(pr, c))
 	}
 	if !b.Creditable() {
 		return out
 	}
-	debt, _ := desk.Debt(pr.State, in.ID)
-	if x := desk.OwedCacheOf(pr.View).Settlement(pr.State, debt, in.ID); x.Left != b.Total() {
+	debt, _ := debts.Debt(pr.State, in.ID)
+	if x := debts.OwedCacheOf(pr.View).Settlement(pr.State, debt, in.ID); x.Left != b.Total() {
 		out.Settled, out.Left = pr.amount(b.Total()-x.Left, in.Unit), pr.amount(x.Left, in.Unit)
 		out.Assumed, out.PayTo = x.Assumed, nil
 		if x.Left > 0 {
@@ -163,7 +167,7 @@ func clientInvoice(pr *Presenter, in invoice.Invoice) ClientInvoice {
 }
 
 func invoiceLink(pr *Presenter, in invoice.Invoice) InvoiceLink {
-	return InvoiceLink{in.ID, desk.InvoiceNumber(pr.State, in), in.Day.String(), pr.amount(in.Direct.Total, in.Unit)}
+	return InvoiceLink{in.ID, debts.InvoiceNumber(pr.State, in), in.Day.String(), pr.amount(in.Direct.Total, in.Unit)}
 }
 
 // billKind returns [ClientInvoice.Kind].
@@ -183,7 +187,7 @@ func describeBill(
 	pr *Presenter, in invoice.Invoice, b invoice.Bill, d invoice.Details, items []hours.Item,
 ) ClientInvoice {
 	out := ClientInvoice{
-		ID: in.ID, Client: pr.who(in.Supplier), Kind: billKind(b), Number: desk.InvoiceNumber(pr.State, in),
+		ID: in.ID, Client: pr.who(in.Supplier), Kind: billKind(b), Number: debts.InvoiceNumber(pr.State, in),
 		Day: in.Day.String(), Due: b.Due.String(), From: b.First.String(), Until: b.Last.String(),
 		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Reference: d.Reference, Note: d.Note,
 		Footer: d.Footer, Language: d.Language, Unit: in.Unit, Lines: invoiceLines(pr, b.Lines, in.Unit),
@@ -254,9 +258,9 @@ func unitPrice(pr *Presenter, n int64, fine bool, unit string) string {
 
 func formatBilledTime(minutes int64) string {
 	if minutes < 0 {
-		return "-" + desk.FormatMinutes(-minutes)
+		return "-" + work.FormatMinutes(-minutes)
 	}
-	return desk.FormatMinutes(minutes)
+	return work.FormatMinutes(minutes)
 }
 
 // billedDays sums by day the hours that the dated lines of b charge. It returns nil if the treasurer changed their
@@ -288,8 +292,8 @@ func billedDays(b invoice.Bill, items []hours.Item) (all []BilledDay) {
 
 // payTo describes the bank details in a document or, if it has none, today's. Without a reference there is no code.
 func payTo(pr *Presenter, doc record.ID, unit string, amount int64, reference string) *PayTo {
-	account := pr.InvoiceAccount(unit)
-	details := cmp.Or(pr.BankDetailsOf(doc), pr.BankDetailsOf(account.Details))
+	account := billing.InvoiceAccount(pr.View, unit)
+	details := cmp.Or(accounts.BankDetailsOf(pr.View, doc), accounts.BankDetailsOf(pr.View, account.Details))
 	if details.IBAN == "" {
 		return nil
 	}
@@ -305,18 +309,18 @@ func payTo(pr *Presenter, doc record.ID, unit string, amount int64, reference st
 
 func listOverdue(pr *Presenter, _ Nothing) (OverdueResponse, error) {
 	out := OverdueResponse{Invoices: []OverdueInvoice{}}
-	for _, o := range pr.OverdueInvoices() {
+	for _, o := range billing.OverdueInvoices(pr.View) {
 		out.Invoices = append(out.Invoices, overdueInvoice(pr, o))
 	}
 	return out, nil
 }
 
-func overdueInvoice(pr *Presenter, o desk.OverdueInvoice) OverdueInvoice {
+func overdueInvoice(pr *Presenter, o billing.OverdueInvoice) OverdueInvoice {
 	out := OverdueInvoice{
 		InvoiceLink: invoiceLink(pr, o.Invoice), Client: pr.who(o.Supplier), Due: o.Due.String(),
 		Days: int(pr.Today() - o.Due), Left: pr.amount(o.Left, o.Unit), Unit: o.Unit, Assumed: o.Assumed,
 	}
-	if c, held := desk.ChangeAwaiting(pr.State, o.Invoice); held {
+	if c, held := debts.ChangeAwaiting(pr.State, o.Invoice); held {
 		out.Status, out.Approval = invoiceStatus(o.Invoice), string(c.Status)
 	}
 	return out
@@ -324,18 +328,18 @@ func overdueInvoice(pr *Presenter, o desk.OverdueInvoice) OverdueInvoice {
 
 // PaymentReminder returns a reminder of all that is overdue from the client of an invoice. It has today's addresses.
 func (pr *Presenter) PaymentReminder(typed string) (out PaymentReminder, err error) {
-	in, err := desk.FindInvoice(pr.State, typed)
+	in, err := debts.FindInvoice(pr.State, typed)
 	if err != nil {
 		return out, err
 	}
 	c, _ := pr.State.Clients.Clients.Get(in.Supplier)
-	c.Name = desk.NameOf(pr.State, in.Supplier)
-	d := pr.InvoiceParties(c)
+	c.Name = view.NameOf(pr.State, in.Supplier)
+	d := billing.InvoiceParties(pr.View, c)
 	out = PaymentReminder{
 		Seller: InvoiceParty(d.Seller), Buyer: InvoiceParty(d.Buyer), Footer: d.Footer, Language: d.Language,
 	}
 	var sum int64
-	for _, o := range pr.OverdueInvoices() {
+	for _, o := range billing.OverdueInvoices(pr.View) {
 		if row := overdueInvoice(pr, o); o.Supplier == in.Supplier && row.Number != "" {
 			out.Invoices, sum = append(out.Invoices, row), sum+o.Left
 			out.Reference = strings.TrimSpace(out.Reference + " " + row.Number)
@@ -354,7 +358,7 @@ func (pr *Presenter) IsPaid(in ClientInvoice) bool {
 	if b, _ := pr.State.Invoices.Bills.Get(in.ID); b.CancelsOut() {
 		return b.Creditable() && len(in.Credits) == 0
 	}
-	debt, _ := desk.Debt(pr.State, in.ID)
+	debt, _ := debts.Debt(pr.State, in.ID)
 	return debt.Total > 0 && len(in.Credits) == 0 &&
-		desk.OwedCacheOf(pr.View).Settlement(pr.State, debt, in.ID).Left == 0
+		debts.OwedCacheOf(pr.View).Settlement(pr.State, debt, in.ID).Left == 0
 }

@@ -8,8 +8,10 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/hours"
 	"coop/crdt/rules/invoice"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/billing"
+	"coop/node/service/orders"
+	"coop/node/service/work"
 )
 
 type (
@@ -52,7 +54,7 @@ type (
 )
 
 func listInvoiceDrafts(pr *Presenter, q InvoiceDraftsRequest) (out InvoiceDraftsResponse, err error) {
-	drafts, err := wish.IssueInvoices{Through: q.Through, Day: q.Day}.Prepare(pr.View)
+	drafts, err := billing.IssueInvoices{Through: q.Through, Day: q.Day}.Prepare(pr.View)
 	if err != nil {
 		return out, err
 	}
@@ -69,7 +71,7 @@ func listInvoiceDrafts(pr *Presenter, q InvoiceDraftsRequest) (out InvoiceDrafts
 		delete(waiting, p.Body.Client)
 	}
 	var later int64
-	for _, c := range pr.Clients() {
+	for _, c := range work.Clients(pr.View) {
 		if n := waiting[c.ID]; n > 0 {
 			out.Notes = append(out.Notes, pr.localize(reason.New("billing/unconfirmed", formatBilledTime(n), c.ID)))
 		}
@@ -101,7 +103,7 @@ func unconfirmedWork(pr *Presenter, through bank.Day) map[record.ID]int64 {
 // depositDays is how long before the end of a year an invoice without hours may well be a deposit for the next.
 const depositDays = 92
 
-func getInvoiceDraft(pr *Presenter, cmd wish.IssueInvoice) (InvoiceDraft, error) {
+func getInvoiceDraft(pr *Presenter, cmd billing.IssueInvoice) (InvoiceDraft, error) {
 	p, err := cmd.Prepare(pr.View)
 	if err != nil {
 		return InvoiceDraft{}, err
@@ -120,7 +122,7 @@ func getInvoiceDraft(pr *Presenter, cmd wish.IssueInvoice) (InvoiceDraft, error)
 	return out, nil
 }
 
-func getCreditDraft(pr *Presenter, cmd wish.CreditInvoice) (InvoiceDraft, error) {
+func getCreditDraft(pr *Presenter, cmd billing.CreditInvoice) (InvoiceDraft, error) {
 	p, err := cmd.Prepare(pr.View)
 	if err != nil {
 		return InvoiceDraft{}, err
@@ -130,7 +132,7 @@ func getCreditDraft(pr *Presenter, cmd wish.CreditInvoice) (InvoiceDraft, error)
 	return out, nil
 }
 
-func invoiceDraft(pr *Presenter, p wish.PreparedInvoice, unconfirmed map[record.ID]int64) InvoiceDraft {
+func invoiceDraft(pr *Presenter, p billing.PreparedInvoice, unconfirmed map[record.ID]int64) InvoiceDraft {
 	c, b := p.Draft.Client, p.Body.Bill
 	in := invoice.Invoice{Supplier: c.ID, Unit: c.Unit, Day: p.Body.Day}
 	out := InvoiceDraft{
@@ -145,7 +147,7 @@ func invoiceDraft(pr *Presenter, p wish.PreparedInvoice, unconfirmed map[record.
 	for _, doubt := range p.Draft.Doubts {
 		warn(p.Problem != doubt, doubt)
 	}
-	warn(b.Total() < 0, pr.AllowanceWarning(c.Unit, -b.Total()))
+	warn(b.Total() < 0, orders.AllowanceWarning(pr.View, c.Unit, -b.Total()))
 	latest, _ := pr.State.Invoices.Bills.Get(p.Body.After)
 	warn(len(p.Draft.Hours) > 0 && latest.Creditable() && latest.Last >= b.First && latest.First <= b.Last &&
 		p.Draft.Counts(latest),
@@ -161,17 +163,19 @@ func invoiceDraft(pr *Presenter, p wish.PreparedInvoice, unconfirmed map[record.
 	for _, l := range b.Lines {
 		isLater := func(o invoice.Price) bool { return o.Text == l.Text && o.Amount == l.Price && o.From > b.Last }
 		warn(slices.ContainsFunc(p.Draft.Terms.Prices, isLater) &&
-			pr.UsualLine(p.Draft, l.Text, b.Last).Price != l.Price, reason.New("billing/later-price", l.Text))
+			billing.UsualLine(pr.View, p.Draft, l.Text, b.Last).Price != l.Price,
+			reason.New("billing/later-price", l.Text))
 	}
 	untaxed := slices.ContainsFunc(b.Lines, func(l invoice.Line) bool { return l.Rate == 0 })
 	warn(unconfirmed[c.ID] > 0, reason.New("billing/unconfirmed", formatBilledTime(unconfirmed[c.ID]), c.ID))
 	warn(p.Details.Buyer.Address == "", reason.New("billing/no-client-address", c.ID))
-	accounts := desk.BankAccounts(pr.State)
-	warn(len(accounts) > 0 && !slices.ContainsFunc(accounts, func(a desk.BankAccount) bool { return a.Unit == c.Unit }),
+	owners := accounts.BankAccounts(pr.State)
+	warn(len(owners) > 0 && !slices.ContainsFunc(owners, func(a accounts.BankAccount) bool { return a.Unit == c.Unit }),
 		reason.New("billing/other-currency", c.Unit))
 	warn(b.Total() > 0 && out.PayTo == nil, reason.New("billing/no-account"))
-	warn(untaxed && out.Exemption == "" && pr.TaxRateOn(b.First, "") > 0, reason.New("billing/no-exemption"))
-	warn(p.Problem == nil || p.Problem.Code != "billing/two-years", pr.YearProblem(b))
+	warn(untaxed && out.Exemption == "" && billing.TaxRateOn(pr.View, b.First, "") > 0,
+		reason.New("billing/no-exemption"))
+	warn(p.Problem == nil || p.Problem.Code != "billing/two-years", billing.YearProblem(pr.View, b))
 	warn(p.Problem == nil, p.Draft.Uncharged(b))
 	warn(p.Problem == nil && len(p.Draft.Cancelled) > 0 && p.Draft.CancelledTotal() != b.Total(),
 		reason.New("billing/again", reason.Amount{N: p.Draft.CancelledTotal(), Unit: c.Unit}))

@@ -9,8 +9,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/billing"
+	"coop/node/service/work"
+	"coop/node/view"
 )
 
 func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
@@ -20,12 +21,12 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			k, r := newBilling(t), rand.New(rand.NewPCG(seed, 0))
 			nodetest.Decide([]string{"bylaw:spending-allowance/euro=1000000"}, k.ana.House, k.bo.House)
-			k.do(wish.SaveClient{Client: "Elm", Rate: "100"})
+			k.do(work.SaveClient{Client: "Elm", Rate: "100"})
 			days := []string{"2024-02-05", "2024-02-06", "2024-03-05"}
 			entries, worked := []string{k.workForElm("3", days[0]), k.workForElm("3", days[1])}, []int{3, 3}
 			var invoices []string
 			issue := func() {
-				cmd := wish.IssueInvoice{Client: "Elm"}
+				cmd := billing.IssueInvoice{Client: "Elm"}
 				if p := k.prepare(cmd.Prepare); p.Problem == nil {
 					t.Log("issue", p.Body.Bill.Total(), p.Draft.Doubts)
 					if id := k.do(cmd); p.Body.Bill.Total() > 0 {
@@ -37,7 +38,7 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 				switch i, step := r.IntN(2), r.IntN(5); {
 				case step < 2:
 					worked[i] = (worked[i]+r.IntN(5))%6 + 1
-					cmd := wish.CorrectHours{Entry: entries[i], Hours: fmt.Sprint(worked[i])}
+					cmd := work.CorrectHours{Entry: entries[i], Hours: fmt.Sprint(worked[i])}
 					if r.IntN(4) == 0 {
 						cmd.Day = days[r.IntN(3)]
 					}
@@ -47,7 +48,7 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 					issue()
 				default:
 					i = r.IntN(len(invoices))
-					cmd := wish.CreditInvoice{Invoice: invoices[i], Rebill: true}
+					cmd := billing.CreditInvoice{Invoice: invoices[i], Rebill: true}
 					if p := k.prepare(cmd.Prepare); p.Problem == nil {
 						t.Log("cancel", i, p.Body.Bill.Total())
 						k.do(cmd)
@@ -56,7 +57,7 @@ func TestClientOwesTheirHoursAfterAnyCorrections(t *testing.T) {
 			}
 			issue()
 			s := k.ana.See().State
-			elm, _ := desk.FindClientIn(s, "Elm")
+			elm, _ := work.FindClientIn(s, "Elm")
 			owed := -s.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: elm.ID}).Balance
 			k.wantBilled("cents owed", owed, fmt.Sprint(11900*(worked[0]+worked[1])))
 		})
@@ -67,12 +68,12 @@ func TestWaivedTimeIsTakenBackFirst(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SaveClient{Client: "Elm", Rate: "100"})
-	work := k.workForElm("3", "2024-02-05")
-	k.do(wish.IssueInvoice{Client: "Elm"})
-	k.do(wish.CorrectHours{Entry: work, Hours: "3:15"})
-	k.do(wish.IssueInvoice{Client: "Elm", Waive: true})
-	k.do(wish.CorrectHours{Entry: work, Hours: "2"})
+	k.do(work.SaveClient{Client: "Elm", Rate: "100"})
+	job := k.workForElm("3", "2024-02-05")
+	k.do(billing.IssueInvoice{Client: "Elm"})
+	k.do(work.CorrectHours{Entry: job, Hours: "3:15"})
+	k.do(billing.IssueInvoice{Client: "Elm", Waive: true})
+	k.do(work.CorrectHours{Entry: job, Hours: "2"})
 	k.wantBilled("the credit", k.draftTotal(""), "-119.00")
 }
 
@@ -80,18 +81,18 @@ func TestNewQuantityBesideACancelledOneHasTheNewPrice(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "1"})
-	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-01", Lines: []wish.InvoiceLine{{Text: "Miles", Quantity: "30"}}}
-	k.do(wish.CreditInvoice{Invoice: k.do(cmd), Rebill: true})
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "2", From: "2024-02"})
-	cmd.Through, cmd.Lines = "2024-02", []wish.InvoiceLine{{Text: "Miles", Quantity: "35"}, cmd.Lines[0]}
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "1"})
+	cmd := billing.IssueInvoice{Client: "Elm", Through: "2024-01", Lines: []billing.InvoiceLine{{Text: "Miles", Quantity: "30"}}}
+	k.do(billing.CreditInvoice{Invoice: k.do(cmd), Rebill: true})
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Miles", Amount: "2", From: "2024-02"})
+	cmd.Through, cmd.Lines = "2024-02", []billing.InvoiceLine{{Text: "Miles", Quantity: "35"}, cmd.Lines[0]}
 	p := k.prepare(cmd.Prepare)
 	k.wantBilled("cents", p.Body.Bill.Total(), "11900")
 }
 
 // prepare returns a draft, with any error as its problem.
-func (k bookkeeping) prepare(f func(*desk.View) (wish.PreparedInvoice, error)) wish.PreparedInvoice {
-	return nodetest.Ask(k.ana.House, func(v *desk.View) wish.PreparedInvoice {
+func (k bookkeeping) prepare(f func(*view.View) (billing.PreparedInvoice, error)) billing.PreparedInvoice {
+	return nodetest.Ask(k.ana.House, func(v *view.View) billing.PreparedInvoice {
 		p, err := f(v)
 		errors.As(err, &p.Problem)
 		return p

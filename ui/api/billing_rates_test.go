@@ -5,8 +5,10 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/billing"
+	"coop/node/service/tax"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -15,19 +17,19 @@ func TestUnansweredCorrectionTakesNothingBack(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	entry := k.workForElm("2", "2024-02-05")
-	k.do(wish.IssueInvoice{Client: "Elm"})
-	k.bo.Does(wish.CorrectHours{Entry: entry, Hours: "2:45"})
+	k.do(billing.IssueInvoice{Client: "Elm"})
+	k.bo.Does(work.CorrectHours{Entry: entry, Hours: "2:45"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.workForElm("1", "2024-03-05")
 	k.wantBilled("while it waits", k.draftTotal(""), "35.70")
-	k.do(wish.ReviewHours{Entries: []string{entry}, Decline: true})
+	k.do(work.ReviewHours{Entries: []string{entry}, Decline: true})
 	k.wantBilled("after it was declined", k.draftTotal(""), "35.70")
-	k.do(wish.ReviewHours{Entries: []string{entry}, Decline: true})
-	k.wantBilled("after the hours were declined", askBank(k.ana, api.InvoiceDraftRoute, wish.IssueInvoice{Client: "Elm"}).Net, "-30.00")
+	k.do(work.ReviewHours{Entries: []string{entry}, Decline: true})
+	k.wantBilled("after the hours were declined", askBank(k.ana, api.InvoiceDraftRoute, billing.IssueInvoice{Client: "Elm"}).Net, "-30.00")
 }
 
 func (k bookkeeping) draftLines() (all []string) {
-	for _, l := range askBank(k.ana, api.InvoiceDraftRoute, wish.IssueInvoice{Client: "Elm"}).Lines {
+	for _, l := range askBank(k.ana, api.InvoiceDraftRoute, billing.IssueInvoice{Client: "Elm"}).Lines {
 		all = append(all, l.Text+" "+l.Quantity+"×"+l.Price+"="+l.Amount)
 	}
 	return all
@@ -37,31 +39,31 @@ func TestHoursTakeTheirChosenRateOrTheirWorkers(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.ana.Refuses(wish.SetTax{Rates: []string{"0", "6.25"}}, "tax/usual-zero")
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Night", Amount: "45", Per: "hour"})
-	k.ana.Refuses(wish.AddHours{Hours: "1", Client: "Elm", BilledAs: "Nihgt"}, "hours/no-price")
+	k.ana.Refuses(tax.SetTax{Rates: []string{"0", "6.25"}}, "tax/usual-zero")
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Night", Amount: "45", Per: "hour"})
+	k.ana.Refuses(work.AddHours{Hours: "1", Client: "Elm", BilledAs: "Nihgt"}, "hours/no-price")
 	var entries []string
 	for _, x := range [][2]string{{"05", ""}, {"06", "night"}, {"07", ""}} {
-		entries = append(entries, k.do(wish.AddHours{Hours: "2", Day: "2024-02-" + x[0], Note: "Night", BilledAs: x[1], Who: "Bo", Client: "Elm"}))
+		entries = append(entries, k.do(work.AddHours{Hours: "2", Day: "2024-02-" + x[0], Note: "Night", BilledAs: x[1], Who: "Bo", Client: "Elm"}))
 	}
 	k.wantBilled("by choice", k.draftLines(), "[ 4:00×30.00=120.00 Night 2:00×45.00=90.00]")
-	k.do(wish.IssueInvoices{})
-	k.do(wish.CorrectHours{Entry: entries[1], Hours: "1"})
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Senior", Amount: "50", Per: "hour", Who: []string{"Bo"}, From: "2024-03"})
+	k.do(billing.IssueInvoices{})
+	k.do(work.CorrectHours{Entry: entries[1], Hours: "1"})
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Senior", Amount: "50", Per: "hour", Who: []string{"Bo"}, From: "2024-03"})
 	k.workForElm("3", "2024-03-01")
 	k.wantBilled("a correction, and by worker", k.draftLines(), "[Night -1:00×45.00=-45.00 Senior 3:00×50.00=150.00]")
-	k.do(wish.IssueInvoices{})
+	k.do(billing.IssueInvoices{})
 }
 
 func TestWordsAreBilledAgainWithoutTheirHours(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Words", Amount: "0.145"})
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Words", Amount: "0.145"})
 	k.workForElm("6:20", "2024-02-05")
-	k.ana.Refuses(wish.IssueInvoice{Client: "Elm", Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "1.250"}}}, "amount/unclear")
-	id := k.do(wish.IssueInvoice{Client: "Elm", Replace: true, Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "235"}}})
-	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
+	k.ana.Refuses(billing.IssueInvoice{Client: "Elm", Lines: []billing.InvoiceLine{{Text: "Words", Quantity: "1.250"}}}, "amount/unclear")
+	id := k.do(billing.IssueInvoice{Client: "Elm", Replace: true, Lines: []billing.InvoiceLine{{Text: "Words", Quantity: "235"}}})
+	k.do(billing.CreditInvoice{Invoice: id, Rebill: true})
 	k.wantBilled("lines", k.draftLines(), "[Words 235×0.145=34.08]")
 }
 
@@ -70,12 +72,12 @@ func TestBillingAgainCancelsOutWithALaterCorrection(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	entry := k.workForElm("2", "2024-02-05")
-	first := k.do(wish.IssueInvoice{Client: "Elm"})
-	k.do(wish.CorrectHours{Entry: entry, Hours: "1:30"})
+	first := k.do(billing.IssueInvoice{Client: "Elm"})
+	k.do(work.CorrectHours{Entry: entry, Hours: "1:30"})
 	k.workForElm("3", "2024-03-05")
-	k.do(wish.IssueInvoice{Client: "Elm"})
-	k.do(wish.CreditInvoice{Invoice: first, Rebill: true})
-	k.do(wish.SaveClient{Client: "Elm", Rate: "20"})
+	k.do(billing.IssueInvoice{Client: "Elm"})
+	k.do(billing.CreditInvoice{Invoice: first, Rebill: true})
+	k.do(work.SaveClient{Client: "Elm", Rate: "20"})
 	k.wantBilled("lines", k.draftLines(), "[ 0:30×30.00=15.00  1:30×20.00=30.00]")
 }
 
@@ -83,14 +85,14 @@ func TestDayRateCoversItsHours(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Training day", Amount: "45"})
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Training day", Amount: "45"})
 	k.workForElm("0:30", "2024-02-05")
-	entry := k.do(wish.AddHours{Hours: "7", Day: "2024-02-05", BilledAs: "Training day", Who: "Bo", Client: "Elm"})
-	k.wantBilled("without a quantity", k.draftWarns(wish.IssueInvoice{Client: "Elm"}, "billing/no-quantity"), "true")
-	id := k.do(wish.IssueInvoice{Client: "Elm", Lines: []wish.InvoiceLine{{Text: "Training day"}}})
-	k.do(wish.CorrectHours{Entry: entry, Hours: "6"})
+	entry := k.do(work.AddHours{Hours: "7", Day: "2024-02-05", BilledAs: "Training day", Who: "Bo", Client: "Elm"})
+	k.wantBilled("without a quantity", k.draftWarns(billing.IssueInvoice{Client: "Elm"}, "billing/no-quantity"), "true")
+	id := k.do(billing.IssueInvoice{Client: "Elm", Lines: []billing.InvoiceLine{{Text: "Training day"}}})
+	k.do(work.CorrectHours{Entry: entry, Hours: "6"})
 	k.wantBilled("corrected", k.draftLines(), "[]")
-	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
+	k.do(billing.CreditInvoice{Invoice: id, Rebill: true})
 	k.wantBilled("again", k.draftLines(), "[ 0:30×30.00=15.00 Training day 1×45.00=45.00]")
 }
 
@@ -99,28 +101,28 @@ func TestQuantitiesFollowThePriceOfTheirWork(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	price := func(amount, from string) {
-		k.do(wish.SetClientPrice{Client: "Elm", Text: "Words", Amount: amount, From: from})
+		k.do(billing.SetClientPrice{Client: "Elm", Text: "Words", Amount: amount, From: from})
 	}
 	price("0.10", "2024-01")
 	price("0.20", "2024-02")
 	k.workForElm("1", "2024-01-20")
-	id := k.do(wish.IssueInvoice{Client: "Elm", Through: "2024-02", Replace: true, Lines: []wish.InvoiceLine{
+	id := k.do(billing.IssueInvoice{Client: "Elm", Through: "2024-02", Replace: true, Lines: []billing.InvoiceLine{
 		{Text: "Words", Quantity: "400"}, {Text: "Words", Quantity: "100", Price: "0.05", Tax: "7"}}})
 	k.wantBilled("January's words", k.printed("R-8").Total, "52.95")
 
-	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
-	extra := wish.IssueInvoice{Client: "Elm", Extra: true, Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "30"}}}
+	k.do(billing.CreditInvoice{Invoice: id, Rebill: true})
+	extra := billing.IssueInvoice{Client: "Elm", Extra: true, Lines: []billing.InvoiceLine{{Text: "Words", Quantity: "30"}}}
 	k.wantBilled("a warning", k.draftWarns(extra, "billing/still-drafted"), "true")
 	k.do(extra)
 	k.wantBilled("the extra invoice and the draft", k.printed("R-10").Total+" "+k.draftTotal(""), "7.14 52.95")
 
-	retyped := wish.IssueInvoice{Client: "Elm", Until: "2024-02-29", Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "100"}}}
+	retyped := billing.IssueInvoice{Client: "Elm", Until: "2024-02-29", Lines: []billing.InvoiceLine{{Text: "Words", Quantity: "100"}}}
 	k.wantBilled("with another quantity", askBank(k.ana, api.InvoiceDraftRoute, retyped).Total, "11.90")
 
 	price("0.15", "2024-01")
-	k.do(wish.SetBillingTerms{Client: "Elm", Tax: new("0"), Exemption: new("Reverse charge")})
+	k.do(billing.SetBillingTerms{Client: "Elm", Tax: new("0"), Exemption: new("Reverse charge")})
 	k.wantBilled("with corrected terms", k.draftTotal(""), "65.35")
-	k.do(wish.IssueInvoice{Client: "Elm"})
+	k.do(billing.IssueInvoice{Client: "Elm"})
 	k.wantBilled("once it is billed", k.draftTotal(""), "0.00")
 }
 
@@ -129,13 +131,13 @@ func TestTimeIsTakenBackAsChargedWhenPricesComeToIncludeTax(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	for inclusive, want := range map[bool]string{false: "-35.70", true: "-30.00"} {
-		k.do(wish.SetBillingTerms{Client: "Elm", Inclusive: &inclusive, Service: &want})
+		k.do(billing.SetBillingTerms{Client: "Elm", Inclusive: &inclusive, Service: &want})
 		id := k.workForElm("8", "2024-02-05")
-		k.do(wish.IssueInvoice{Client: "Elm"})
-		k.do(wish.SetBillingTerms{Client: "Elm", Inclusive: new(!inclusive)})
-		k.do(wish.CorrectHours{Entry: id, Hours: "7"})
+		k.do(billing.IssueInvoice{Client: "Elm"})
+		k.do(billing.SetBillingTerms{Client: "Elm", Inclusive: new(!inclusive)})
+		k.do(work.CorrectHours{Entry: id, Hours: "7"})
 		k.wantBilled("the credit", k.draftTotal(""), want)
-		k.do(wish.IssueInvoice{Client: "Elm"})
+		k.do(billing.IssueInvoice{Client: "Elm"})
 	}
 }
 
@@ -143,11 +145,11 @@ func TestBillingAgainKeepsWhatACreditNoteCharged(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	work := k.workForElm("2", "2024-02-05")
-	id := k.do(wish.IssueInvoice{Client: "Elm"})
-	k.do(wish.CorrectHours{Entry: work, Hours: "1"})
-	k.do(wish.IssueInvoice{Client: "Elm", Lines: []wish.InvoiceLine{{Text: "Plants", Price: "20"}}})
-	k.do(wish.CreditInvoice{Invoice: id, Rebill: true})
+	job := k.workForElm("2", "2024-02-05")
+	id := k.do(billing.IssueInvoice{Client: "Elm"})
+	k.do(work.CorrectHours{Entry: job, Hours: "1"})
+	k.do(billing.IssueInvoice{Client: "Elm", Lines: []billing.InvoiceLine{{Text: "Plants", Price: "20"}}})
+	k.do(billing.CreditInvoice{Invoice: id, Rebill: true})
 	k.wantBilled("the draft", k.draftTotal(""), "59.50")
 }
 
@@ -167,13 +169,13 @@ func TestLateHourLeavesNewWordsTheirPrice(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SaveClient{Client: "Oak", New: true, Address: new("1 Oak Road")})
+	k.do(work.SaveClient{Client: "Oak", New: true, Address: new("1 Oak Road")})
 	for from, price := range map[string]string{"2024-01": "0.20", "2024-03": "0.25"} {
-		k.do(wish.SetClientPrice{Client: "Oak", Text: "Words", Amount: price, From: from})
+		k.do(billing.SetClientPrice{Client: "Oak", Text: "Words", Amount: price, From: from})
 	}
-	work := wish.AddHours{Hours: "7", Day: "2024-02-05", Who: "Bo", Client: "Oak"}
+	work := work.AddHours{Hours: "7", Day: "2024-02-05", Who: "Bo", Client: "Oak"}
 	bill := func(through string) string {
-		cmd := wish.IssueInvoice{Client: "Oak", Through: through, Lines: []wish.InvoiceLine{{Text: "Words", Quantity: "1000"}}}
+		cmd := billing.IssueInvoice{Client: "Oak", Through: through, Lines: []billing.InvoiceLine{{Text: "Words", Quantity: "1000"}}}
 		return k.printed(k.do(cmd)).Total
 	}
 	k.do(work)
@@ -187,22 +189,22 @@ func TestQuantitiesFollowRemovedAndNewEntries(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Night", Amount: "45", From: "2024-01"})
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Night", Amount: "45", From: "2024-01"})
 	night := func(day string) string {
-		return k.do(wish.AddHours{Hours: "10", Day: day, Who: "Bo", Client: "Elm", BilledAs: "Night"})
+		return k.do(work.AddHours{Hours: "10", Day: day, Who: "Bo", Client: "Elm", BilledAs: "Night"})
 	}
 	entry := night("2024-02-05")
-	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []wish.InvoiceLine{{Text: "Night", Quantity: "1"}}}
-	k.do(wish.CreditInvoice{Invoice: k.do(cmd), Rebill: true})
+	cmd := billing.IssueInvoice{Client: "Elm", Through: "2024-02", Lines: []billing.InvoiceLine{{Text: "Night", Quantity: "1"}}}
+	k.do(billing.CreditInvoice{Invoice: k.do(cmd), Rebill: true})
 	night("2024-03-04")
-	again := wish.IssueInvoice{Client: "Elm", Through: "2024-03"}
+	again := billing.IssueInvoice{Client: "Elm", Through: "2024-03"}
 	k.wantBilled("the new night is missed", k.draftWarns(again, "billing/no-quantity"), "true")
-	again.Lines = []wish.InvoiceLine{{Text: "Night", Quantity: "2"}}
+	again.Lines = []billing.InvoiceLine{{Text: "Night", Quantity: "2"}}
 	k.wantBilled("once it is typed", k.draftWarns(again, "billing/no-quantity"), "false")
 	k.do(again)
 
-	k.do(wish.CorrectHours{Entry: entry, Client: new(""), BilledAs: new("")})
-	drafts := nodetest.Ask(k.ana.House, func(v *desk.View) []desk.InvoiceDraft { return v.InvoiceDrafts(v.Today()) })
+	k.do(work.CorrectHours{Entry: entry, Client: new(""), BilledAs: new("")})
+	drafts := nodetest.Ask(k.ana.House, func(v *view.View) []billing.InvoiceDraft { return billing.InvoiceDrafts(v, v.Today()) })
 	k.wantBilled("the removed night", drafts[0].Doubts[0].Code, "billing/removed-count")
 }
 
@@ -210,8 +212,8 @@ func TestTypedHoursTakeThePriceOfTheirVisit(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Weekend", Amount: "40", Per: "hour", From: "2024-01"})
-	k.do(wish.PlanJob{Client: "Elm", Title: "Weekend", From: "2024-02-03 09:00", Until: "11:00", Workers: &[]string{"Bo"}})
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Weekend", Amount: "40", Per: "hour", From: "2024-01"})
+	k.do(work.PlanJob{Client: "Elm", Title: "Weekend", From: "2024-02-03 09:00", Until: "11:00", Workers: &[]string{"Bo"}})
 	k.workForElm("2", "2024-02-03")
 	k.workForElm("1", "2024-02-05")
 	k.wantBilled("the total", k.draftTotal("2024-02"), "130.90")
@@ -220,11 +222,11 @@ func TestTypedHoursTakeThePriceOfTheirVisit(t *testing.T) {
 func TestSecondJobOfAMonthKeepsItsPrice(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Words", Amount: "1", From: "2024-01"})
-	k.do(wish.SetClientPrice{Client: "Elm", Text: "Words", Amount: "2", From: "2024-03"})
-	cmd := wish.IssueInvoice{Client: "Elm", Through: "2024-03", Lines: []wish.InvoiceLine{{Text: "Words"}}}
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Words", Amount: "1", From: "2024-01"})
+	k.do(billing.SetClientPrice{Client: "Elm", Text: "Words", Amount: "2", From: "2024-03"})
+	cmd := billing.IssueInvoice{Client: "Elm", Through: "2024-03", Lines: []billing.InvoiceLine{{Text: "Words"}}}
 	for _, day := range []string{"2024-02-05", "2024-02-20"} {
-		k.do(wish.AddHours{Hours: "1", Day: day, Who: "Bo", Client: "Elm", BilledAs: "Words"})
+		k.do(work.AddHours{Hours: "1", Day: day, Who: "Bo", Client: "Elm", BilledAs: "Words"})
 		cmd.Lines[0].Price = "2"
 		k.wantBilled("warned of March's price", k.draftWarns(cmd, "billing/later-price"), "true")
 		cmd.Lines[0].Price = ""
@@ -236,7 +238,7 @@ func TestAgreedPriceOutlastsACorrectedDate(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	entry := k.workForElm("8", "2024-02-05")
-	k.do(wish.IssueInvoice{Client: "Elm", Replace: true, Lines: []wish.InvoiceLine{{Quantity: "8:00", Price: "20"}}})
-	k.do(wish.CorrectHours{Entry: entry, Day: "2024-02-06"})
+	k.do(billing.IssueInvoice{Client: "Elm", Replace: true, Lines: []billing.InvoiceLine{{Quantity: "8:00", Price: "20"}}})
+	k.do(work.CorrectHours{Entry: entry, Day: "2024-02-06"})
 	k.wantBilled("the next draft", k.draftTotal(""), "0.00")
 }

@@ -1,19 +1,22 @@
 package api
 
-import "coop/node/wish"
+import (
+	"coop/node/service/billing"
+	"coop/node/service/tax"
+)
 
 // billingCommands lists the commands for billing clients, and for tax.
 var billingCommands = []CommandSpec{
-	declareCommand[wish.IssueInvoice]("issue-invoice", "bill a client, as a treasurer"),
-	declareCommand[wish.IssueInvoices]("issue-invoices", "issue all drafts that are ready, as a treasurer"),
-	declareCommand[wish.CreditInvoice]("credit-invoice", "issue a credit note or write off a debt, as a treasurer"),
-	declareCommand[wish.SetUpBilling]("set-up-billing", "set the co-op's details and the next invoice number"),
-	declareCommand[wish.SetBillingTerms]("set-billing-terms", "set a client's tax rate and description of work"),
-	declareCommand[wish.SetClientPrice]("set-client-price", "set a client's monthly fee or price by quantity"),
-	declareCommand[wish.SetTax]("set-tax", "start, change or stop the tax on invoices, as a treasurer"),
-	declareCommand[wish.SetTaxNumber]("set-tax-number", "state a supplier's or customer's tax ID, as a treasurer"),
-	declareCommand[wish.RecordTaxReturn]("record-tax-return", "record that a tax return was filed, as a treasurer"),
-	declareCommand[wish.WithdrawTaxReturn]("withdraw-tax-return", "take back the record of a tax return"),
+	declareCommand[billing.IssueInvoice]("issue-invoice", "bill a client, as a treasurer"),
+	declareCommand[billing.IssueInvoices]("issue-invoices", "issue all drafts that are ready, as a treasurer"),
+	declareCommand[billing.CreditInvoice]("credit-invoice", "issue a credit note or write off a debt, as a treasurer"),
+	declareCommand[billing.SetUpBilling]("set-up-billing", "set the co-op's details and the next invoice number"),
+	declareCommand[billing.SetBillingTerms]("set-billing-terms", "set a client's tax rate and description of work"),
+	declareCommand[billing.SetClientPrice]("set-client-price", "set a client's monthly fee or price by quantity"),
+	declareCommand[tax.SetTax]("set-tax", "start, change or stop the tax on invoices, as a treasurer"),
+	declareCommand[billing.SetTaxNumber]("set-tax-number", "state a supplier's or customer's tax ID, as a treasurer"),
+	declareCommand[tax.RecordTaxReturn]("record-tax-return", "record that a tax return was filed, as a treasurer"),
+	declareCommand[tax.WithdrawTaxReturn]("withdraw-tax-return", "take back the record of a tax return"),
 }
 
 // The endpoints for billing clients, and for tax.
@@ -21,9 +24,10 @@ var (
 	InvoiceDraftsRoute = query(listInvoiceDrafts,
 		Route[InvoiceDraftsRequest, InvoiceDraftsResponse]{Path: "billing/drafts",
 			Does: "draft the invoices of all clients"})
-	InvoiceDraftRoute = query(getInvoiceDraft, Route[wish.IssueInvoice, InvoiceDraft]{Path: "billing/draft", Acts: true,
-		Does: "show the invoice that issue-invoice would issue"})
-	CreditDraftRoute = query(getCreditDraft, Route[wish.CreditInvoice, InvoiceDraft]{Path: "billing/credit-draft",
+	InvoiceDraftRoute = query(getInvoiceDraft,
+		Route[billing.IssueInvoice, InvoiceDraft]{Path: "billing/draft", Acts: true,
+			Does: "show the invoice that issue-invoice would issue"})
+	CreditDraftRoute = query(getCreditDraft, Route[billing.CreditInvoice, InvoiceDraft]{Path: "billing/credit-draft",
 		Acts: true, Does: "show the credit note that credit-invoice would issue"})
 	ClientInvoiceRoute = query(getClientInvoice, Route[IDRequest, ClientInvoice]{Path: "billing/invoice",
 		Does: "get all that is printed on an invoice that Coop wrote, by its number or ID"})

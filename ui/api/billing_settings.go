@@ -5,6 +5,8 @@ import (
 
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/invoice"
+	"coop/node/service/billing"
+	"coop/node/service/work"
 )
 
 type (
@@ -48,7 +50,8 @@ func getBillingSetup(pr *Presenter, _ Nothing) (BillingSetup, error) {
 		InvoiceParty: InvoiceParty{cmp.Or(s.Name, pr.State.People.Name), s.Address, s.TaxNumber}, Footer: s.Footer,
 		Exemption: s.Exemption, Paper: "a4", TaxName: tax.Name, TaxRates: convertAll(tax.Rates, category.Percent),
 	}
-	out.Next, _, _ = pr.State.Invoices.NextNumber(pr.InvoiceSeries(pr.Today())) // issuing says why there is none
+	// issuing says why there is none
+	out.Next, _, _ = pr.State.Invoices.NextNumber(billing.InvoiceSeries(pr.View, pr.Today()))
 	if s.Letter {
 		out.Paper = "letter"
 	}
@@ -59,7 +62,7 @@ func getBillingSetup(pr *Presenter, _ Nothing) (BillingSetup, error) {
 }
 
 func getBillingTerms(pr *Presenter, q IDRequest) (BillingTerms, error) {
-	c, err := pr.FindClient(q.ID)
+	c, err := work.FindClient(pr.View, q.ID)
 	t, _ := pr.State.Invoices.Terms.Get(c.ID)
 	t.Client = c.ID
 	return billingTerms(pr, t), err

@@ -11,10 +11,16 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/format/statement"
+	"coop/node/service/banking"
+	"coop/node/service/billing"
+	"coop/node/service/decide"
+	"coop/node/service/payroll"
+	"coop/node/service/people"
+	"coop/node/service/tax"
+	"coop/node/service/work"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -77,18 +83,18 @@ func foundCleaners(t *testing.T) *cleaners {
 		spending: map[int]int{}, taxDue: map[string]int{}, taxByPay: map[string]int{},
 	}
 	c.ana = treasurer(ana)
-	ana.Votes(ana.Does(wish.ProposeBankAccount{Name: "Current", IBAN: coopIBAN}), "yes")
-	ana.Votes(ana.Does(wish.ProposePayRate{Title: "Pay", Amount: "15.50", From: "2024-11-01"}), "yes")
+	ana.Votes(ana.Does(banking.ProposeBankAccount{Name: "Current", IBAN: coopIBAN}), "yes")
+	ana.Votes(ana.Does(payroll.ProposePayRate{Title: "Pay", Amount: "15.50", From: "2024-11-01"}), "yes")
 	for _, name := range []string{"Bo Lind", "José Núñez", "Ana Weber", "Dee O'Neil", "Eli Roth", "Fay Wu", "Gus Berg"} {
 		c.join(name)
 	}
 	c.bo = treasurer(c.workers["Bo Lind"])
 	nodetest.Decide([]string{"outside:Till,cash", "members:" + strings.Join(c.names[1:], ","), "office:Bo Lind,treasurer"}, ana)
-	ana.Does(wish.SetTax{Rates: []string{"19", "7"}, From: "2024-11-01"})
-	ana.Does(wish.SetUpBilling{Address: new("1 Mill Lane"), TaxNumber: new("DE123456789"), Next: new("2024-087")})
+	ana.Does(tax.SetTax{Rates: []string{"19", "7"}, From: "2024-11-01"})
+	ana.Does(billing.SetUpBilling{Address: new("1 Mill Lane"), TaxNumber: new("DE123456789"), Next: new("2024-087")})
 	for i, name := range strings.Fields("Alder Birch Cedar Damson Elder Fir Gorse Hazel Ivy Juniper Kauri Larch") {
 		x := &cleanersClient{name: name, tax: 19, inclusive: i == 3 || i == 4, minutes: map[int]int{}}
-		price := wish.SetClientPrice{Client: name, Text: "Service", From: "2024-11"}
+		price := billing.SetClientPrice{Client: name, Text: "Service", From: "2024-11"}
 		switch {
 		case i < 8:
 			x.hourly = 2850 + 35*i
@@ -97,14 +103,14 @@ func foundCleaners(t *testing.T) *cleaners {
 		default:
 			x.delivery, x.tax = 635+i, 7
 		}
-		ana.Does(wish.SaveClient{Client: name, New: true, Rate: inEuros(x.hourly), Address: new(name + " Road")})
-		ana.Does(wish.SetBillingTerms{Client: name, Tax: new(fmt.Sprint(x.tax)), Inclusive: &x.inclusive})
+		ana.Does(work.SaveClient{Client: name, New: true, Rate: inEuros(x.hourly), Address: new(name + " Road")})
+		ana.Does(billing.SetBillingTerms{Client: name, Tax: new(fmt.Sprint(x.tax)), Inclusive: &x.inclusive})
 		if price.Amount = inEuros(x.retainer + x.delivery); x.hourly == 0 {
 			ana.Does(price)
 		}
 		c.clients = append(c.clients, x)
 	}
-	ana.Does(wish.SaveClient{Client: "Alder", Rate: "31.25", From: "2025-01-10"})
+	ana.Does(work.SaveClient{Client: "Alder", Rate: "31.25", From: "2025-01-10"})
 	nodetest.AwaitSame(c.houses()...)
 	return c
 }
@@ -116,7 +122,7 @@ func (c *cleaners) visit(worker string, x *cleanersClient, day time.Time, minute
 		rate = 3125
 	}
 	x.minutes[rate], c.worked[worker] = x.minutes[rate]+minutes, c.worked[worker]+minutes
-	return c.workers[worker].Does(wish.AddHours{Hours: fmt.Sprint(minutes, " min"), Day: isoDay(day), Client: x.name}).String()
+	return c.workers[worker].Does(work.AddHours{Hours: fmt.Sprint(minutes, " min"), Day: isoDay(day), Client: x.name}).String()
 }
 
 func (c *cleaners) work(month time.Time) {
@@ -124,8 +130,8 @@ func (c *cleaners) work(month time.Time) {
 		c.visit(c.names[n%len(c.names)], c.clients[n%len(c.clients)], month.AddDate(0, 0, n*3/4), 60+5*c.IntN(60))
 	}
 	nodetest.AwaitSame(c.houses()...)
-	c.do(wish.ReviewHours{All: true})
-	c.bo.Does(wish.ReviewHours{All: true})
+	c.do(work.ReviewHours{All: true})
+	c.bo.Does(work.ReviewHours{All: true})
 	c.countersign()
 }
 
@@ -163,12 +169,12 @@ func (x *cleanersClient) calculate(deliveries int) (net, tax int) {
 // billMonth issues the invoices on the 2nd of the next month. All are paid ten days later, except for Cedar's first.
 func (c *cleaners) billMonth(month time.Time) {
 	day, through, rows := month.AddDate(0, 1, 1), month.Format("2006-01"), ""
-	c.do(wish.IssueInvoices{Through: through, Day: isoDay(day)})
+	c.do(billing.IssueInvoices{Through: through, Day: isoDay(day)})
 	for _, x := range c.clients {
 		deliveries := 20 + c.IntN(40)
 		if x.delivery > 0 {
-			lines := []wish.InvoiceLine{{Text: "Service", Quantity: fmt.Sprint(deliveries)}}
-			c.bo.Does(wish.IssueInvoice{Client: x.name, Through: through, Day: isoDay(day), Lines: lines})
+			lines := []billing.InvoiceLine{{Text: "Service", Quantity: fmt.Sprint(deliveries)}}
+			c.bo.Does(billing.IssueInvoice{Client: x.name, Through: through, Day: isoDay(day), Lines: lines})
 			c.countersign()
 		}
 		net, tax := x.calculate(deliveries)
@@ -195,11 +201,11 @@ func (c *cleaners) billMonth(month time.Time) {
 
 // payMonth books the pay that comes back from the payroll office, and its transfers.
 func (c *cleaners) payMonth(month time.Time) {
-	cmd, day, rows, deductions := wish.EnterWages{Month: month.Format("2006-01")}, month.AddDate(0, 1, 14), "", 0
+	cmd, day, rows, deductions := payroll.EnterWages{Month: month.Format("2006-01")}, month.AddDate(0, 1, 14), "", 0
 	for _, name := range slices.Sorted(maps.Keys(c.worked)) {
 		gross := halfUp(1550*c.worked[name], 60) // Coop is not told this, and the spending shows whether it agrees
 		net, employer := gross*3/4, gross/5
-		cmd.Slips = append(cmd.Slips, wish.WageFigures{Who: name, Net: inEuros(net), Employer: inEuros(employer)})
+		cmd.Slips = append(cmd.Slips, payroll.WageFigures{Who: name, Net: inEuros(net), Employer: inEuros(employer)})
 		c.wages, deductions = c.wages+gross+employer, deductions+gross+employer-net
 		c.spending[month.Year()] += gross + employer
 		rows += c.row(day, -net, name, "Wage")
@@ -213,7 +219,7 @@ func (c *cleaners) payMonth(month time.Time) {
 	clear(c.worked)
 	c.do(cmd)
 	nodetest.AwaitSame(c.houses()...)
-	second.Does(wish.ReviewWages{Month: cmd.Month})
+	second.Does(payroll.ReviewWages{Month: cmd.Month})
 	nodetest.AwaitSame(c.houses()...)
 	c.statement(rows + c.row(day, -deductions, "Social insurance", "Payroll"))
 }
@@ -235,18 +241,18 @@ func TestBillingFromNovemberToFebruary(t *testing.T) {
 		c.buySupplies(month)
 		switch c.work(month); month.Month() {
 		case time.December:
-			c.do(wish.CorrectHours{Entry: disputed, Hours: "2"})
+			c.do(work.CorrectHours{Entry: disputed, Hours: "2"})
 			birch.minutes[-birch.hourly], c.worked["Fay Wu"] = 60, c.worked["Fay Wu"]-60
 			voters := c.houses()
 			c.join("Hana Sato")
-			id := c.ana.Does(wish.OpenProposal{Title: "Hana", Effects: []string{"members:Hana Sato"}})
+			id := c.ana.Does(decide.OpenProposal{Title: "Hana", Effects: []string{"members:Hana Sato"}})
 			for _, h := range voters {
 				h.Votes(id, "yes")
 			}
 		case time.January:
-			c.workers["Gus Berg"].Does(wish.Leave{Coop: "Bright"})
+			c.workers["Gus Berg"].Does(people.Leave{Coop: "Bright"})
 			gus := c.workers["Gus Berg"].See().Me.ID
-			c.ana.Await("Gus has left", func(v *desk.View) bool { return !slices.Contains(v.State.People.Voters(), gus) })
+			c.ana.Await("Gus has left", func(v *view.View) bool { return !slices.Contains(v.State.People.Voters(), gus) })
 			c.names = slices.DeleteFunc(c.names, func(name string) bool { return name == "Gus Berg" })
 			c.taxes = c.taxDue["2024-11"] + c.taxDue["2024-12"]
 			c.statement(c.row(month.AddDate(0, 0, 24), -c.taxes, "Tax office", "Fourth quarter"), "VAT")

@@ -6,7 +6,8 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/billing"
+	"coop/node/service/debts"
 	"coop/ui/api/internal/ical"
 )
 
@@ -31,8 +32,8 @@ func writeInvoiceEvents(w *ical.Writer, pr *Presenter) {
 	if !pr.Me.Holds(member.Treasurer) {
 		return
 	}
-	for _, o := range pr.InvoicesDueBefore(bank.MaxDay) {
-		if number := desk.InvoiceNumber(pr.State, o.Invoice); number != "" && pr.State.Invoices.Bills.Has(o.ID) {
+	for _, o := range billing.InvoicesDueBefore(pr.View, bank.MaxDay) {
+		if number := debts.InvoiceNumber(pr.State, o.Invoice); number != "" && pr.State.Invoices.Bills.Has(o.ID) {
 			summary := pr.label(reason.New("billing/event-due", number, o.Supplier))
 			w.Event("invoice", o.ID, "DTSTART;VALUE=DATE:"+o.Due.Time().Format("20060102"), summary)
 		}

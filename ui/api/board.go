@@ -9,7 +9,8 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // The endpoints for boards and committees.
@@ -98,7 +99,7 @@ func (b Board) PowerKinds() (kinds []string) {
 }
 
 func listBoards(pr *Presenter, _ Nothing) (BoardsResponse, error) {
-	out := BoardsResponse{Boards: convertAll(pr.Boards(), pr.Board)}
+	out := BoardsResponse{Boards: convertAll(decide.Boards(pr.View), pr.Board)}
 	return out, nil
 }
 
@@ -106,7 +107,8 @@ func listBoards(pr *Presenter, _ Nothing) (BoardsResponse, error) {
 func (pr *Presenter) Board(b member.Board) Board {
 	out := Board{
 		ID:   member.NameID(b.Name),
-		Name: b.Name, Seats: b.Size(), Needed: b.Majority(), CanDecide: pr.CanDecide(b), Months: int(b.Months),
+		Name: b.Name, Seats: b.Size(), Needed: b.Majority(), CanDecide: decide.CanDecide(pr.View, b),
+		Months: int(b.Months),
 		Powers: []BoardPower{}, Unit: b.Unit, Ceiling: pr.amount(b.Ceiling, b.Unit), Total: pr.amount(b.Total, b.Unit),
 		Left: pr.amount(b.Left(), b.Unit), Decision: pr.decision(b.Decision), Renewed: pr.decision(b.Renewed),
 		Warning: pr.localize(missingDevices(pr.State.People, b)),
@@ -154,7 +156,7 @@ func missingDevices(people *member.State, b member.Board) *reason.Reason {
 func listBoardDecisions(pr *Presenter, q BoardDecisionsRequest) (out ProposalsResponse, err error) {
 	newest := func(a, b *proposal.Proposal) int { return cmp.Compare(b.Since, a.Since) }
 	page, err := newPager(q.Page, newest, func(typed string) (*proposal.Proposal, error) {
-		p, err := desk.FindProposal(pr.State, typed)
+		p, err := view.FindProposal(pr.State, typed)
 		return &p, err
 	})
 	if err != nil {

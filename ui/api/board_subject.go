@@ -1,6 +1,9 @@
 package api
 
-import "coop/crdt/rules/proposal"
+import (
+	"coop/crdt/rules/proposal"
+	"coop/node/service/decide"
+)
 
 func boardSubject() subject {
 	return subject{
@@ -14,7 +17,7 @@ func boardSubject() subject {
 }
 
 func boardRows(pr *Presenter, p *rowPage) error {
-	return addPage(p, convertAll(pr.Boards(), pr.Board), "", nil)
+	return addPage(p, convertAll(decide.Boards(pr.View), pr.Board), "", nil)
 }
 
 func (b Board) cells() []cell {

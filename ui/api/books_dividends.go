@@ -13,7 +13,7 @@ import (
 	"coop/crdt/rules/period"
 	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/service/books"
 )
 
 type (
@@ -204,7 +204,7 @@ func describeExcess(pr *Presenter, p proposal.Proposal) *Localized {
 			continue
 		}
 		b := proposal.BodyOf[period.DividendBody](e)
-		if err := desk.CheckDividend(pr.State, b.Unit, b.Amount, b.From, b.To); err != nil {
+		if err := books.CheckDividend(pr.State, b.Unit, b.Amount, b.From, b.To); err != nil {
 			said := pr.localize(reason.Of(err))
 			said.Hint = "" // it is for an author who was refused
 			return said

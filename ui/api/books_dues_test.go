@@ -14,15 +14,22 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/report"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/banking"
+	"coop/node/service/books"
+	"coop/node/service/debts"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/service/years"
+	"coop/node/view"
 	"coop/ui/api"
-	"coop/ui/api/internal/facts"
 )
 
 func (k bookkeeping) cautions(effects ...string) (codes []string) {
-	id := k.ana.Does(wish.OpenProposal{Title: "Dues", Effects: effects})
+	id := k.ana.Does(decide.OpenProposal{Title: "Dues", Effects: effects})
 	for _, c := range askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions {
 		if c.Code != "caution/no-periods" { // see TestDuesNeedPeriods
 			codes = append(codes, c.Code)
@@ -59,7 +66,7 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 		k.boLeaves()
 		k.wantBilled("before the closing", len(askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).MissedDues) > 0, fmt.Sprint(late < 0))
 		k.ana.Sleep(open.Until.Start().Sub(k.ana.Now()) + 15*time.Hour)
-		k.ana.Await("the period is closed", func(v *desk.View) bool { return v.State.Books.Closed() == 1 })
+		k.ana.Await("the period is closed", func(v *view.View) bool { return v.State.Books.Closed() == 1 })
 		missed := func() (all []string) {
 			for _, u := range askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers {
 				for _, a := range u.MissedDues {
@@ -70,7 +77,7 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 			return all
 		}
 		gaps := askBank(k.ana, api.YearRoute, api.YearRequest{Year: open.First.Start().Format("2006")}).Missing
-		if slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.Kind == desk.GapDues }) != (want != "[]") {
+		if slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.Kind == years.GapDues }) != (want != "[]") {
 			t.Errorf("with missed dues of %s, the year lacks %v", want, gaps)
 		}
 		nodetest.Decide([]string{"adjust:Bo,treasury,4 euro,Lost key"}, k.ana.House)
@@ -107,9 +114,9 @@ func TestRentRisesFromItsMonth(t *testing.T) {
 	wantStrings(t, k.cautions("levy:Large,class,30 euro"), "caution/running-period")
 	nodetest.Decide([]string{"class:Small,voting,10 euro"}, k.ana.House, k.bo.House)
 	wantStrings(t, k.cautions("class-move:Small,Bo"), "caution/class-move")
-	k.ana.Does(wish.ClosePeriod{Period: "1", Early: true})
-	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
-	k.ana.Await("the period is closed", func(v *desk.View) bool { return v.State.Books.Closed() == 1 })
+	k.ana.Does(books.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(books.ClosePeriod{Period: "1", Early: true})
+	k.ana.Await("the period is closed", func(v *view.View) bool { return v.State.Books.Closed() == 1 })
 	v := k.ana.See()
 	k.wantBilled("the next", append(dues(), v.State.BooksEnv().Levied(open, ledger.AccountKey{Unit: "euro", Owner: v.Me.ID})),
 		"[25.00 1 0 2000]")
@@ -121,7 +128,7 @@ func TestRentOfTheSizeOfDuesIsQuestioned(t *testing.T) {
 	k := newBookkeeping(t)
 	k.startDues()
 	for cents, want := range map[int64]bool{1500: true, 9000: false} {
-		if desk.IsForDues(k.ana.See().State, bank.Purpose{Split: category.Whole("rent-received", cents)}) != want {
+		if debts.IsForDues(k.ana.See().State, bank.Purpose{Split: category.Whole("rent-received", cents)}) != want {
 			t.Errorf("rent of %d counts as dues: %t", cents, !want)
 		}
 	}
@@ -183,7 +190,7 @@ func TestProposalWarnsOfASecondAccount(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	id := k.ana.Does(wish.ProposeWithoutDevice{Names: []string{"B’o", "Cy"}, Helpers: []string{"Ana"}})
+	id := k.ana.Does(people.ProposeWithoutDevice{Names: []string{"B’o", "Cy"}, Helpers: []string{"Ana"}})
 	cautions := askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions
 	k.wantBilled("cautions", []any{len(cautions), cautions[0].Code}, "[1 caution/namesake]")
 }
@@ -193,14 +200,14 @@ func TestDecisionRepaysSharesOnTheirDay(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	nodetest.Decide([]string{"capital:basic,2 euro"}, k.ana.House, k.bo.House)
-	k.do(wish.BuyShares{Count: "5"})
-	k.do(wish.ReturnShares{Count: "4"})
+	k.do(books.BuyShares{Count: "5"})
+	k.do(books.ReturnShares{Count: "4"})
 	nodetest.Decide([]string{"adjust:basic,Ana,6 euro,Withdrawal,day=2024-05-14"}, k.ana.House, k.bo.House)
 	c := askBank(k.ana, api.SharesRoute, api.WhoRequest{}).Classes[0]
 	k.wantBilled("shares", []any{c.Value, c.Holding.Returning, c.Movements[0].Day}, "[4.00 1 2024-05-14]")
-	k.ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"adjust:basic,Ana,6 euro,Too much"}}, "adjust/share-capital")
-	k.do(wish.ReturnShares{Count: "1", Gift: true})
-	k.ana.Refuses(wish.OpenProposal{Title: "Gift", Effects: []string{"adjust:basic,Ana,4 euro,All"}}, "adjust/share-capital")
+	k.ana.Refuses(decide.OpenProposal{Title: "More", Effects: []string{"adjust:basic,Ana,6 euro,Too much"}}, "adjust/share-capital")
+	k.do(books.ReturnShares{Count: "1", Gift: true})
+	k.ana.Refuses(decide.OpenProposal{Title: "Gift", Effects: []string{"adjust:basic,Ana,4 euro,All"}}, "adjust/share-capital")
 }
 
 func TestWrittenOffDebtIsRecalledWhenItIsPaid(t *testing.T) {
@@ -226,8 +233,8 @@ func TestNewDuesWarnOfAPeriodThatIsOver(t *testing.T) {
 	k.startDues()
 	levy := period.LevyBody{Name: "Roof", Unit: "euro", Kind: ledger.LevyDues, Amount: 500}
 	dues := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{proposal.NewEffect(proposal.EffectLevy, levy)}}
-	warns := func(v *desk.View) bool {
-		return slices.ContainsFunc(facts.Cautions(v, dues), func(r *reason.Reason) bool { return r.Code == "caution/past-dues" })
+	warns := func(v *view.View) bool {
+		return slices.ContainsFunc(service.Cautions(v, dues), func(r *reason.Reason) bool { return r.Code == "caution/past-dues" })
 	}
 	v := k.ana.See()
 	k.wantBilled("during the period", warns(v), "false")
@@ -241,17 +248,17 @@ func TestArrearsAndBillsAreNotForgotten(t *testing.T) {
 	k := newBookkeeping(t)
 	k.startDues()
 	nodetest.Decide([]string{"capital:basic,50 euro"}, k.ana.House, k.bo.House)
-	k.do(wish.ClosePeriod{Period: "1", Early: true})
-	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
-	k.do(wish.SendBill{Note: "Keys", To: "treasury", Everyone: true, Amount: "20 euro"})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "50", Other: "Ana", EntryPurpose: wish.EntryPurpose{Shares: "basic"}})
-	k.wantBilled("unpaid dues", len(desk.AllUnpaid(k.ana.See().State)), "2")
+	k.do(books.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(books.ClosePeriod{Period: "1", Early: true})
+	k.do(payments.SendBill{Note: "Keys", To: "treasury", Everyone: true, Amount: "20 euro"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "50", Other: "Ana", EntryPurpose: banking.EntryPurpose{Shares: "basic"}})
+	k.wantBilled("unpaid dues", len(debts.AllUnpaid(k.ana.See().State)), "2")
 
 	gaps := askBank(k.ana, api.YearRoute, api.YearRequest{Year: k.ana.Now().Format("2006")}).Missing
 	k.wantBilled("the bill", slices.ContainsFunc(gaps, func(g api.YearGap) bool { return g.What.Code == "gap/bill" }), "true")
-	waits := func(v *desk.View) bool { return v.HasWaitingEntries(v.State.YearEnv().Of(v.Today())) }
+	waits := func(v *view.View) bool { return years.HasWaitingEntries(v, v.State.YearEnv().Of(v.Today())) }
 	before := waits(k.ana.See())
-	k.ana.Does(wish.EnterBankLine{Account: "Current", Amount: "5", Other: "treasury"})
+	k.ana.Does(banking.EnterBankLine{Account: "Current", Amount: "5", Other: "treasury"})
 	k.wantBilled("entries wait", []bool{before, waits(k.ana.See())}, "[false true]")
 	k.boLeaves()
 	k.wantBilled("the leaver's", len(askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).Slips), "1")
@@ -261,7 +268,7 @@ func TestDuesNeedPeriods(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	id := k.do(wish.OpenProposal{Title: "Roof", Effects: []string{"levy:Roof,dues,5 euro"}})
+	id := k.do(decide.OpenProposal{Title: "Roof", Effects: []string{"levy:Roof,dues,5 euro"}})
 	wantSaid(t, askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id}).Cautions[0], "caution/no-periods")
 	k.startDues()
 	k.wantBilled("with periods", askBank(k.ana, api.ProposalRoute, api.IDRequest{ID: id}).Cautions, "[]")
@@ -272,9 +279,9 @@ func TestRebateLowersDuesAndStatementGoesByDay(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	k.startDues()
-	k.do(wish.ClosePeriod{Period: "1", Early: true})
-	k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "40", Other: "Ana", Day: "2024-01-02"})
+	k.do(books.ClosePeriod{Period: "1", Early: true})
+	k.bo.Does(books.ClosePeriod{Period: "1", Early: true})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "40", Other: "Ana", Day: "2024-01-02"})
 	q := api.StatementRequest{Unit: "euro", ByDay: true, Limit: 1}
 	first := askBank(k.ana, api.StatementRoute, q)
 	q.After = first.Next
@@ -298,9 +305,9 @@ func TestClassPausesItsDues(t *testing.T) {
 		from := ",from=" + open.Until.Start().Format("2006-01")
 		nodetest.Decide([]string{"class:Threes,voting,20 euro"}, k.ana.House, k.bo.House)
 		nodetest.Decide([]string{pause + from}, k.ana.House, k.bo.House)
-		k.ana.Refuses(wish.OpenProposal{Title: "End", Effects: []string{"levy:Fours,end" + from}}, "levy/none")
-		k.do(wish.ClosePeriod{Period: "1", Early: true})
-		k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+		k.ana.Refuses(decide.OpenProposal{Title: "End", Effects: []string{"levy:Fours,end" + from}}, "levy/none")
+		k.do(books.ClosePeriod{Period: "1", Early: true})
+		k.bo.Does(books.ClosePeriod{Period: "1", Early: true})
 		k.wantBilled(pause, askBank(k.bo, api.LeviesRoute, api.WhoRequest{}).Levies, "[]")
 	}
 }
@@ -311,19 +318,19 @@ func TestOrderCountsOnItsLocalDayAndDividendNamesALateOne(t *testing.T) {
 	for _, zone := range []string{"Pacific/Kiritimati", "Pacific/Pago_Pago"} { // one always has another day than UTC
 		k := newBookkeeping(t)
 		nodetest.Decide([]string{"bylaw:time-zone=" + zone}, k.ana.House, k.bo.House)
-		today := k.ana.Now().In(desk.ZoneOf(k.ana.See().State.People)).Format(time.DateOnly)
-		k.pass(wish.ProposePeriods{Title: "Periods", First: today[:7], Months: 1})
-		id := k.do(wish.OpenOrder{SupplierFile: millList("1.50"), Title: "Flour"})
-		k.do(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "rye", Count: "1"}}})
-		k.do(wish.CloseOrder{Order: id})
-		k.do(wish.DeliverOrder{Order: id})
-		k.do(wish.ClosePeriod{Period: "1", Early: true})
-		k.bo.Does(wish.ClosePeriod{Period: "1", Early: true})
+		today := k.ana.Now().In(view.ZoneOf(k.ana.See().State.People)).Format(time.DateOnly)
+		k.pass(books.ProposePeriods{Title: "Periods", First: today[:7], Months: 1})
+		id := k.do(orders.OpenOrder{SupplierFile: millList("1.50"), Title: "Flour"})
+		k.do(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "rye", Count: "1"}}})
+		k.do(orders.CloseOrder{Order: id})
+		k.do(orders.DeliverOrder{Order: id})
+		k.do(books.ClosePeriod{Period: "1", Early: true})
+		k.bo.Does(books.ClosePeriod{Period: "1", Early: true})
 		nodetest.AwaitSame(k.ana.House, k.bo.House)
 		dividend := proposal.NewEffect(proposal.EffectDividend, period.DividendBody{Unit: "euro", From: 1, To: 1})
 		p := proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{dividend}}
-		k.wantBilled("the caution", facts.Cautions(k.ana.See(), p)[0].Code, "caution/settled-later")
-		k.do(wish.SettleOrder{Order: id})
+		k.wantBilled("the caution", service.Cautions(k.ana.See(), p)[0].Code, "caution/settled-later")
+		k.do(orders.SettleOrder{Order: id})
 		k.wantBilled(zone, askBank(k.ana, api.StatementRoute, api.StatementRequest{Unit: "euro"}).Movements[0].Day, today)
 	}
 }

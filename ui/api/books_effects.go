@@ -4,8 +4,8 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/period"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
 	"coop/node/format/statement"
+	"coop/node/service/accounts"
 )
 
 type (
@@ -33,7 +33,8 @@ func proposedBankDetails(pr *Presenter, e proposal.Effect) *BankDetails {
 	if e.Kind != proposal.EffectOutside {
 		return nil
 	}
-	if details := pr.BankDetailsOf(proposal.BodyOf[bank.AccountBody](e).Details); details != (desk.BankDetails{}) {
+	details := accounts.BankDetailsOf(pr.View, proposal.BodyOf[bank.AccountBody](e).Details)
+	if details != (accounts.BankDetails{}) {
 		return new(BankDetails(details))
 	}
 	return nil

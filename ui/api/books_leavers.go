@@ -7,8 +7,11 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service"
+	"coop/node/service/books"
+	"coop/node/service/debts"
+	"coop/node/service/payroll"
+	"coop/node/service/years"
 )
 
 type (
@@ -81,7 +84,7 @@ func getUnsettled(pr *Presenter, q WhoRequest) (Unsettled, error) {
 		return Unsettled{}, err
 	}
 	out := describeUnsettled(pr, who)
-	out.Warning = pr.localize(facts.SoleHelper(pr.View, who))
+	out.Warning = pr.localize(service.SoleHelper(pr.View, who))
 	return out, nil
 }
 
@@ -89,7 +92,7 @@ func describeUnsettled(pr *Presenter, who record.ID) Unsettled {
 	out := Unsettled{
 		Who: pr.who(who), Balances: []Balance{}, Payments: []Payment{}, Committed: []Amount{}, Shares: []Holding{},
 	}
-	out.Slips = appendEach(nil, facts.UnpaidSlips(pr.View, who), pr.payment)
+	out.Slips = appendEach(nil, books.UnpaidSlips(pr.View, who), pr.payment)
 	pending := map[string]int64{}
 	for _, p := range pr.State.Ledger.Pending(who) {
 		out.Payments = append(out.Payments, pr.payment(p))
@@ -102,7 +105,7 @@ func describeUnsettled(pr *Presenter, who record.ID) Unsettled {
 			out.PaidOut, pending[k.Unit] = append(out.PaidOut, pr.amountOf(n, k.Unit)), pending[k.Unit]+n
 		}
 	}
-	corrected := desk.BeingCorrected(pr.State)
+	corrected := debts.BeingCorrected(pr.State)
 	recovers := pr.State.People.Has(member.SettledBooks)
 	for _, u := range pr.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: who}
@@ -116,27 +119,27 @@ func describeUnsettled(pr *Presenter, who record.ID) Unsettled {
 		if n := corrected[k]; n > 0 {
 			out.Corrections = append(out.Corrections, pr.amountOf(n, u.Code))
 		}
-		pay, advance := desk.OpenPayOf(pr.State, who, u.Code)
+		pay, advance := payroll.OpenPayOf(pr.State, who, u.Code)
 		if pay > 0 {
 			out.Pay = append(out.Pay, pr.amountOf(pay, u.Code))
 		}
 		if advance > 0 {
 			out.Advances = append(out.Advances, pr.amountOf(advance, u.Code))
 		}
-		if n := desk.UnlistedPayOf(pr.View, who, u.Code); n > 0 {
+		if n := payroll.UnlistedPayOf(pr.View, who, u.Code); n > 0 {
 			out.UnlistedPay = append(out.UnlistedPay, pr.amountOf(n, u.Code))
 		}
-		if n, last := desk.MissedDues(pr.View, k); n > 0 {
+		if n, last := years.MissedDues(pr.View, k); n > 0 {
 			out.MissedDay = min(last, pr.Today()).String()
 			out.MissedDues = append(out.MissedDues, pr.amountOf(n, u.Code))
 		}
-		if n := facts.OwedForOrders(pr.View, k); n > 0 {
+		if n := books.OwedForOrders(pr.View, k); n > 0 {
 			out.Owed = append(out.Owed, pr.amountOf(n, u.Code))
 		}
 		if other := a.Reserved - pending[u.Code]; other > 0 {
 			out.Committed = append(out.Committed, pr.amountOf(other, u.Code))
 		}
-		if n := facts.PayableToLeaver(pr.View, k); n > 0 {
+		if n := service.PayableToLeaver(pr.View, k); n > 0 {
 			out.Payable = append(out.Payable, pr.amountOf(n, u.Code))
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/period"
 	"coop/crdt/rules/proposal"
+	"coop/node/service/books"
 )
 
 type (
@@ -130,7 +131,7 @@ func paymentLevies(pr *Presenter, p ledger.Payment) []LevyCharge {
 func listLimitWarnings(pr *Presenter, _ Nothing) (LimitsResponse, error) {
 	out := LimitsResponse{Warnings: []LimitWarning{}}
 	for k, a := range pr.State.Ledger.Accounts.All() {
-		if warning := pr.LimitWarning(k, 0); warning != nil {
+		if warning := books.LimitWarning(pr.View, k, 0); warning != nil {
 			out.Warnings = append(out.Warnings, LimitWarning{
 				Who: pr.who(k.Owner), Unit: k.Unit, Balance: pr.amount(a.Balance, k.Unit),
 				Warning: pr.localize(warning),

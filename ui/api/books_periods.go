@@ -12,7 +12,8 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
-	"coop/node/desk"
+	"coop/node/service/books"
+	"coop/node/view"
 )
 
 type (
@@ -129,7 +130,7 @@ func describePeriod(pr *Presenter, p period.Period) Period {
 func lastDayBefore(m period.Month) string { return m.Start().AddDate(0, 0, -1).Format(time.DateOnly) }
 
 func getPeriod(pr *Presenter, q IDRequest) (out PeriodResponse, err error) {
-	p, err := desk.FindPeriod(pr.State, q.ID)
+	p, err := books.FindPeriod(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
@@ -146,7 +147,7 @@ func getPeriod(pr *Presenter, q IDRequest) (out PeriodResponse, err error) {
 		out.Accounts = append(out.Accounts, describePeriodAccount(pr, p, k, f))
 	}
 	if out.Status == "open" {
-		out.MayClose, out.NeedsWitness = pr.MayClosePeriod(p), pr.State.BooksEnv().NeedsWitness(p)
+		out.MayClose, out.NeedsWitness = books.MayClosePeriod(pr.View, p), pr.State.BooksEnv().NeedsWitness(p)
 		for _, device := range b.Closers(p) {
 			if slices.Contains(people.Tellers, device) {
 				out.Closers++
@@ -187,6 +188,6 @@ func personOrUser(pr *Presenter, typed string) (record.ID, error) {
 		device, _ := pr.State.People.Devices.Get(pr.Device)
 		return device.Member, nil
 	}
-	m, err := desk.FindMember(pr.State, typed)
+	m, err := view.FindMember(pr.State, typed)
 	return m.ID, err
 }

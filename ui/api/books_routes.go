@@ -1,15 +1,15 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/books"
 
 // booksCommands lists the commands for levies, periods and shares.
 var booksCommands = []CommandSpec{
-	declareCommand[wish.ProposePeriods]("propose-periods", "propose the start and length of the accounting periods"),
-	declareCommand[wish.ClosePeriod]("close-period", "state that the open period is over, as a teller"),
-	declareCommand[wish.SignPeriod]("sign-period", "approve a closed period, as an auditor"),
-	declareCommand[wish.BuyShares]("buy-shares", "buy member shares"),
-	declareCommand[wish.ReturnShares]("return-shares", "give notice to have member shares redeemed"),
-	declareCommand[wish.TransferShares]("transfer-shares", "give member shares to another member"),
+	declareCommand[books.ProposePeriods]("propose-periods", "propose the start and length of the accounting periods"),
+	declareCommand[books.ClosePeriod]("close-period", "state that the open period is over, as a teller"),
+	declareCommand[books.SignPeriod]("sign-period", "approve a closed period, as an auditor"),
+	declareCommand[books.BuyShares]("buy-shares", "buy member shares"),
+	declareCommand[books.ReturnShares]("return-shares", "give notice to have member shares redeemed"),
+	declareCommand[books.TransferShares]("transfer-shares", "give member shares to another member"),
 }
 
 // The endpoints for levies, periods and shares.

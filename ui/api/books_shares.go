@@ -8,7 +8,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
-	"coop/node/desk"
+	"coop/node/service/books"
 )
 
 type (
@@ -114,7 +114,7 @@ func getShares(pr *Presenter, q WhoRequest) (out SharesResponse, err error) {
 func shareInstructions(pr *Presenter) (all []ShareInstruction) {
 	for _, i := range pr.State.Books.Instructions.All() {
 		out := ShareInstruction{
-			What: pr.localize(desk.DescribeInstruction(i)), Holder: pr.who(i.Holder), Class: string(i.Code),
+			What: pr.localize(books.DescribeInstruction(i)), Holder: pr.who(i.Holder), Class: string(i.Code),
 			Count: i.Count, Gift: i.Gift, By: pr.who(i.By), MayConfirm: pr.State.BooksEnv().MayConfirm(pr.Me, i),
 		}
 		if i.To != (record.ID{}) {

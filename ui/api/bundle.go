@@ -13,8 +13,10 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/parse"
-	"coop/node/desk"
 	"coop/node/filesync"
+	"coop/node/service/peers"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -107,12 +109,12 @@ func (s *Server) writeBundle(ctx context.Context, q BundleRequest, to io.Writer,
 	}
 	if q.For != "" {
 		var err error
-		asked := s.node.Read(ctx, func(v *desk.View) {
+		asked := s.node.Read(ctx, func(v *view.View) {
 			if v.State == nil {
 				err = v.NotIn
 				return
 			}
-			m, unknown := desk.FindMember(v.State, q.For)
+			m, unknown := view.FindMember(v.State, q.For)
 			o.For, err = m.ID, unknown
 		})
 		if asked != nil || err != nil {
@@ -145,7 +147,7 @@ func (s *Server) readBundle(
 		out.Holds = s.node.FileSyncer().Note(slices.Concat(came.Holds, came.Wants))
 	}
 	if came.JoinRequest != nil {
-		err = s.node.Read(ctx, func(v *desk.View) {
+		err = s.node.Read(ctx, func(v *view.View) {
 			if v.State != nil && v.Joined && came.Why == nil {
 				pr := s.presenterOf(v)
 				out.JoinRequest, out.DeviceRequest = pr.describePending(came.JoinRequest),
@@ -166,7 +168,7 @@ func (pr *Presenter) describePending(request []byte) *Localized {
 		if i, _ := pr.State.People.Invites.Get(c.Request.Invite); pr.inviteState(i) == "ended" {
 			return pr.localize(reason.New("bundle/invitation-expired", c.Request.Name))
 		}
-		return pr.localize(pr.Wants(c))
+		return pr.localize(people.Wants(pr.View, c))
 	}
 	return nil
 }
@@ -201,13 +203,13 @@ func lacksInvitation(why reason.Reason) bool {
 // syncState also works before the node is admitted, because joining can happen through sync files.
 func (s *Server) syncState(ctx context.Context, _ Nothing) (out HaveResponse, err error) {
 	out.Others = []Seat{}
-	asked := s.node.Read(ctx, func(v *desk.View) {
+	asked := s.node.Read(ctx, func(v *view.View) {
 		out.Device, out.Records, out.Joined = v.Device, v.Coop.History().Len(), v.Joined
 		if v.State == nil {
 			return
 		}
 		out.Recovering = slices.SortedFunc(maps.Keys(s.node.FileSyncer().Recovering()), record.Key.Compare)
-		for _, far := range v.DistantDevices(func(record.Key) bool { return false }) {
+		for _, far := range peers.DistantDevices(v, func(record.Key) bool { return false }) {
 			out.Distant = append(out.Distant,
 				DistantDevice{far.Device, s.node.FileSyncer().Note([]record.ID{far.Holds})})
 		}

@@ -10,8 +10,9 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -69,8 +70,8 @@ type (
 func getBylaws(pr *Presenter, _ Nothing) (BylawsResponse, error) {
 	out := BylawsResponse{[]Clause{}, []Unit{}}
 	for _, u := range pr.State.People.Units {
-		unit := Unit{Code: u.Code, Decimals: int(u.Scale), Currency: desk.CurrencyOf(pr.State, u.Code)}
-		if why := desk.LacksDecimals(pr.State, u.Code); why != nil {
+		unit := Unit{Code: u.Code, Decimals: int(u.Scale), Currency: view.CurrencyOf(pr.State, u.Code)}
+		if why := view.LacksDecimals(pr.State, u.Code); why != nil {
 			unit.Warning = pr.localize(why)
 		}
 		out.Units = append(out.Units, unit)
@@ -150,12 +151,12 @@ func CheckUnitNouns(clause, nouns string, units []string) error {
 }
 
 // checkEffectNouns applies [CheckUnitNouns] to the effects of a proposal.
-func checkEffectNouns(v *desk.View, effects []proposal.Effect) error {
+func checkEffectNouns(v *view.View, effects []proposal.Effect) error {
 	for _, e := range effects {
 		if e.Kind != proposal.EffectBylaw {
 			continue
 		}
-		if err := CheckUnitNouns(e.Name, e.Text, desk.Units(v.State)); err != nil {
+		if err := CheckUnitNouns(e.Name, e.Text, view.Units(v.State)); err != nil {
 			return err
 		}
 	}
@@ -164,20 +165,20 @@ func checkEffectNouns(v *desk.View, effects []proposal.Effect) error {
 
 // WithLanguageChecks adds to a command the checks that need the translations,
 // which package wish cannot import. See [CheckUnitNouns].
-func WithLanguageChecks(cmd wish.Command) wish.Command {
-	if open, ok := cmd.(wish.OpenProposal); ok {
+func WithLanguageChecks(cmd command.Command) command.Command {
+	if open, ok := cmd.(decide.OpenProposal); ok {
 		return checkedProposal{open}
 	}
-	if amendment, ok := cmd.(wish.AmendItem); ok {
+	if amendment, ok := cmd.(decide.AmendItem); ok {
 		return retitledAmendment{amendment}
 	}
 	return cmd
 }
 
 // checkedProposal opens a proposal unless its unit nouns clash with a translation.
-type checkedProposal struct{ wish.OpenProposal }
+type checkedProposal struct{ decide.OpenProposal }
 
-func (cmd checkedProposal) Records(a *wish.Author) ([]wish.Unsigned, error) {
+func (cmd checkedProposal) Records(a *command.Author) ([]command.Unsigned, error) {
 	statements, err := cmd.OpenProposal.Records(a)
 	if err != nil {
 		return nil, err

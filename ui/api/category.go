@@ -5,7 +5,7 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/accounts"
 )
 
 type (
@@ -67,7 +67,7 @@ func (pr *Presenter) category(code category.Code) Category {
 	title := pr.localize(c.Title())
 	return Category{
 		Code: string(code), Kind: string(c.Kind), Name: title.Text, Title: *title, Number: c.Number,
-		Hidden: !desk.OffersCategory(pr.State, code),
+		Hidden: !accounts.OffersCategory(pr.State, code),
 	}
 }
 

@@ -13,7 +13,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/view"
 )
 
 type (
@@ -98,7 +100,7 @@ type (
 )
 
 func getBookEntry(pr *Presenter, q IDRequest) (out BookEntryResponse, err error) {
-	id, err := pr.FindEntry(q.ID)
+	id, err := accounts.FindEntry(pr.View, q.ID)
 	if err != nil {
 		return out, err
 	}
@@ -180,7 +182,8 @@ func (pr *Presenter) entryBetweenCategories(e bank.Entry) BookEntry {
 		ID: e.ID, Kind: "journal", Status: string(e.Status), Day: e.Day.String(), Amount: pr.amount(e.Amount, e.Unit),
 		Unit: e.Unit, From: new(pr.category(e.Credit)), To: new(pr.category(e.Debit)), Account: fund,
 		EntryPurpose: EntryPurpose{Attached: pr.Attached(e.Document)}, By: signedBy(pr, e.By, e.Second),
-		Final: e.Counts != 0 && e.Counts <= pr.State.Years.FinalThrough(), Confirmable: pr.MayConfirmEntry(e),
+		Final:       e.Counts != 0 && e.Counts <= pr.State.Years.FinalThrough(),
+		Confirmable: banking.MayConfirmEntry(pr.View, e),
 	}
 }
 
@@ -196,7 +199,7 @@ func signedBy(pr *Presenter, ids ...record.ID) []Who {
 }
 
 func (pr *Presenter) entryCorrection(c bank.Correction) EntryCorrection {
-	sum, to := desk.CorrectedAmount(pr.State, c), c.Change
+	sum, to := accounts.CorrectedAmount(pr.State, c), c.Change
 	out := EntryCorrection{
 		ID: c.ID, Entry: to.Target, Status: string(c.Status), Amount: pr.amount(sum.N, sum.Unit), Unit: sum.Unit,
 		Reverse: to.Reverse, By: signedBy(pr, c.By, c.Second), Time: time.UnixMilli(pr.sortableTime(c.Time)).UTC(),
@@ -204,7 +207,7 @@ func (pr *Presenter) entryCorrection(c bank.Correction) EntryCorrection {
 		After: EntrySide{
 			pr.optionalWho(to.Other), payoutRecipient(pr, to.Payout), pr.entryPurpose(to.Purpose, sum.Unit),
 		},
-		Debtor: pr.optionalWho(c.Debtor), Confirmable: pr.MayConfirmCorrection(c),
+		Debtor: pr.optionalWho(c.Debtor), Confirmable: banking.MayConfirmCorrection(pr.View, c),
 		MayDiscard: c.Open() && pr.Me.Holds(member.Treasurer),
 		MayAccept:  c.Open() && c.Status != bank.StatusWaiting && c.MayAnswer(pr.State.People, pr.Me.ID),
 		Payout:     c.IsPayout(), NeedsThird: c.Open() && c.NeedsThird(pr.State.People),
@@ -241,7 +244,7 @@ func listBookEntries(pr *Presenter, q BookEntriesRequest) (out BookEntriesRespon
 // still be found.
 func recentCorrections(pr *Presenter) []EntryCorrection {
 	all := pr.State.Bank.Corrections
-	latest := desk.Derive(pr.View, "latest corrections", all.Identity(), func() (booked []bank.Correction) {
+	latest := view.Derive(pr.View, "latest corrections", all.Identity(), func() (booked []bank.Correction) {
 		for _, c := range all.All() {
 			if c.Status == bank.StatusBooked {
 				booked = append(booked, c)
@@ -256,7 +259,7 @@ func recentCorrections(pr *Presenter) []EntryCorrection {
 // entriesByDay returns the entries between categories that were not discarded, newest first.
 func entriesByDay(pr *Presenter) []rankedID {
 	all := pr.State.Bank.Entries
-	return desk.Derive(pr.View, "entries by day", all.Identity(), func() (rows []rankedID) {
+	return view.Derive(pr.View, "entries by day", all.Identity(), func() (rows []rankedID) {
 		for id, e := range all.All() {
 			if e.Status != bank.StatusDiscarded {
 				rows = append(rows, rankedID{int64(e.Day), id})

@@ -1,6 +1,9 @@
 package api
 
-import "coop/node/wish"
+import (
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+)
 
 // The routes for categories, entries and corrections.
 var (
@@ -14,13 +17,13 @@ var (
 
 // categoryCommands lists the commands for categories, entries and corrections.
 var categoryCommands = []CommandSpec{
-	declareCommand[wish.AddCategory]("add-category", "add a category to the books, as a treasurer"),
-	declareCommand[wish.EditCategory]("edit-category", "rename, number or hide a category, as a treasurer"),
-	declareCommand[wish.AddBookEntry]("add-book-entry", "sign an entry between two categories, as a treasurer"),
-	declareCommand[wish.CorrectBookEntry]("correct-book-entry", "sign a change to a booked entry, as a treasurer"),
-	declareCommand[wish.ReverseBookEntry]("reverse-book-entry", "sign the reversal of an entry, as a treasurer"),
-	declareCommand[wish.ReviewBookEntry]("review-book-entry",
+	declareCommand[accounts.AddCategory]("add-category", "add a category to the books, as a treasurer"),
+	declareCommand[accounts.EditCategory]("edit-category", "rename, number or hide a category, as a treasurer"),
+	declareCommand[banking.AddBookEntry]("add-book-entry", "sign an entry between two categories, as a treasurer"),
+	declareCommand[banking.CorrectBookEntry]("correct-book-entry", "sign a change to a booked entry, as a treasurer"),
+	declareCommand[banking.ReverseBookEntry]("reverse-book-entry", "sign the reversal of an entry, as a treasurer"),
+	declareCommand[banking.ReviewBookEntry]("review-book-entry",
 		"confirm or discard a correction or an entry between categories"),
-	declareCommand[wish.AnswerEntryCorrection]("answer-entry-correction",
+	declareCommand[banking.AnswerEntryCorrection]("answer-entry-correction",
 		"accept or object to a correction that debits the user"),
 }

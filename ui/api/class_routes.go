@@ -1,11 +1,11 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/people"
 
 // classCommands lists the commands for classes of member.
 var classCommands = []CommandSpec{
-	declareCommand[wish.ConsentToClass]("consent-to-class", "agree to be moved to a class that has no vote"),
-	declareCommand[wish.WithdrawClassConsent]("withdraw-class-consent", "take back that consent before it is used"),
+	declareCommand[people.ConsentToClass]("consent-to-class", "agree to be moved to a class that has no vote"),
+	declareCommand[people.WithdrawClassConsent]("withdraw-class-consent", "take back that consent before it is used"),
 }
 
 // ClassesRoute is the endpoint for classes of member.

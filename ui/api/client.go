@@ -16,7 +16,7 @@ import (
 	"unicode"
 
 	"coop/crdt/reason"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/words"
 )
 
@@ -212,17 +212,17 @@ func Send[Q, A any](ctx context.Context, c *Client, r Upload[Q, A], q Q, file io
 }
 
 // Do executes a command and returns its result.
-func (c *Client) Do(ctx context.Context, cmd wish.Command) (out CommandResult, err error) {
+func (c *Client) Do(ctx context.Context, cmd command.Command) (out CommandResult, err error) {
 	err = c.postCommand(ctx, cmd, "", &out)
 	return out, err
 }
 
 // Try returns the error that a command would fail with, or nil. It signs nothing.
-func (c *Client) Try(ctx context.Context, cmd wish.Command) error {
+func (c *Client) Try(ctx context.Context, cmd command.Command) error {
 	return c.postCommand(ctx, cmd, "?try=1", new(CommandResult))
 }
 
-func (c *Client) postCommand(ctx context.Context, cmd wish.Command, query string, out *CommandResult) error {
+func (c *Client) postCommand(ctx context.Context, cmd command.Command, query string, out *CommandResult) error {
 	b, err := json.Marshal(cmd)
 	if err != nil {
 		return err

@@ -5,6 +5,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/client"
+	"coop/node/service/work"
 )
 
 type (
@@ -71,7 +72,7 @@ func (pr *Presenter) clientItem(id record.ID) *Item {
 }
 
 func (pr *Presenter) clientAccount(c client.Client) ClientAccount {
-	d := pr.ClientDetails(c)
+	d := work.ClientDetails(pr.View, c)
 	out := ClientAccount{
 		ID: c.ID, Name: c.Name, Unit: c.Unit, Days: c.Days, Language: c.Language, Archived: c.Archived,
 		BillingName: d.Name, Address: d.Address, TaxNumber: d.TaxNumber, Email: d.Email, Reference: d.Reference,
@@ -87,7 +88,7 @@ func (pr *Presenter) clientAccount(c client.Client) ClientAccount {
 
 func listClients(pr *Presenter, q ClientsRequest) (ClientsResponse, error) {
 	out := ClientsResponse{Clients: []ClientAccount{}, MayPlan: client.MayPlan(pr.State.People, pr.Me)}
-	for _, c := range pr.Clients() {
+	for _, c := range work.Clients(pr.View) {
 		if q.All || !c.Archived {
 			out.Clients = append(out.Clients, pr.clientAccount(c))
 		}
@@ -96,7 +97,7 @@ func listClients(pr *Presenter, q ClientsRequest) (ClientsResponse, error) {
 }
 
 func getClient(pr *Presenter, q IDRequest) (out ClientResponse, err error) {
-	c, err := pr.FindClient(q.ID)
+	c, err := work.FindClient(pr.View, q.ID)
 	if err != nil {
 		return out, err
 	}

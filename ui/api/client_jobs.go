@@ -14,8 +14,8 @@ import (
 	"coop/crdt/rules/sale"
 	"coop/internal/alphabet"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/work"
+	"coop/node/view"
 )
 
 type (
@@ -71,7 +71,7 @@ type (
 	}
 
 	// VisitRequest names a visit.
-	VisitRequest wish.JobVisit
+	VisitRequest work.JobVisit
 
 	// VisitResponse is a visit with the hours that were recorded for it.
 	VisitResponse struct {
@@ -122,14 +122,14 @@ func (pr *Presenter) visit(x client.Visit, missing []record.ID) Visit {
 		Job: x.Job.ID, Date: x.Date.String(), Client: *pr.clientItem(x.Job.Client), Title: x.Job.Title,
 		Day: x.Day.String(), Start: timeOfDay(x.Start), End: timeOfDay(x.Start + x.Minutes),
 		Workers: pr.workers(x.Workers), Declined: pr.workers(x.Declined), Missing: pr.workers(missing),
-		Cancelled: x.Cancelled, Worked: worked(desk.VisitMinutes(x)),
+		Cancelled: x.Cancelled, Worked: worked(work.VisitMinutes(x)),
 	}
 }
 
 // visits describes those visits from one day through another that are wanted, with their clashes.
 func (pr *Presenter) visits(first, last bank.Day, wanted func(client.Visit) bool) []Visit {
-	all, out := pr.Visits(record.ID{}, first-1, last+1), []Visit{} // a visit can last past midnight
-	clashes, open := pr.Clashes(all), pr.WithoutHours(all)
+	all, out := work.Visits(pr.View, record.ID{}, first-1, last+1), []Visit{} // a visit can last past midnight
+	clashes, open := work.Clashes(pr.View, all), work.WithoutHours(pr.View, all)
 	for i, x := range all {
 		var missing []record.ID
 		if len(open) > 0 && open[0].Job.ID == x.Job.ID && open[0].Date == x.Date {
@@ -146,7 +146,7 @@ func (pr *Presenter) visits(first, last bank.Day, wanted func(client.Visit) bool
 func listJobs(pr *Presenter, q JobsRequest) (out JobsResponse, err error) {
 	c, from := client.Client{}, pr.Today()
 	if q.Client != "" {
-		c, err = pr.FindClient(q.Client)
+		c, err = work.FindClient(pr.View, q.Client)
 	}
 	if err != nil {
 		return out, err
@@ -164,7 +164,7 @@ func listJobs(pr *Presenter, q JobsRequest) (out JobsResponse, err error) {
 // daysShown returns the days whose visits a [JobResponse] lists.
 func (pr *Presenter) daysShown(j client.Job) (first, last bank.Day) {
 	p := j.Plans[0]
-	if only, err := pr.Visit(j, p.First); err == nil && p.Every == 0 && len(j.Plans) == 1 {
+	if only, err := work.Visit(pr.View, j, p.First); err == nil && p.Every == 0 && len(j.Plans) == 1 {
 		return only.Day, only.Day
 	}
 	first = max(min(pr.Today(), j.Last), p.First) - 7
@@ -172,7 +172,7 @@ func (pr *Presenter) daysShown(j client.Job) (first, last bank.Day) {
 }
 
 func getJob(pr *Presenter, q IDRequest) (JobResponse, error) {
-	j, err := pr.FindJob(q.ID)
+	j, err := work.FindJob(pr.View, q.ID)
 	if err != nil {
 		return JobResponse{}, err
 	}
@@ -181,7 +181,7 @@ func getJob(pr *Presenter, q IDRequest) (JobResponse, error) {
 }
 
 func getVisit(pr *Presenter, q VisitRequest) (VisitResponse, error) {
-	x, err := wish.JobVisit(q).Find(pr.View)
+	x, err := work.JobVisit(q).Find(pr.View)
 	if err != nil {
 		return VisitResponse{}, err
 	}
@@ -198,7 +198,7 @@ func getVisit(pr *Presenter, q VisitRequest) (VisitResponse, error) {
 func getWeek(pr *Presenter, q WeekRequest) (out WeekResponse, err error) {
 	var who member.Member
 	if q.Who != "" {
-		who, err = desk.FindMember(pr.State, q.Who)
+		who, err = view.FindMember(pr.State, q.Who)
 	}
 	day, badDay := parse.Day(cmp.Or(q.Day, pr.Today().String()))
 	if err := cmp.Or(err, parse.Or(badDay, reason.New("job/day"))); err != nil {
@@ -207,7 +207,9 @@ func getWeek(pr *Presenter, q WeekRequest) (out WeekResponse, err error) {
 	monday := client.Monday(bank.DayOf(day))
 	out.Monday = monday.String()
 	if q.ToRecord {
-		out.Visits = convertAll(pr.VisitsToRecord(), func(x client.Visit) Visit { return pr.visit(x, x.Workers) })
+		out.Visits = convertAll(work.VisitsToRecord(pr.View), func(x client.Visit) Visit {
+			return pr.visit(x, x.Workers)
+		})
 		return out, nil
 	}
 	out.Visits = pr.visits(monday, monday+6, func(x client.Visit) bool {

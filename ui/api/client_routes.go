@@ -1,17 +1,20 @@
 package api
 
-import "coop/node/wish"
+import (
+	"coop/node/service/people"
+	"coop/node/service/work"
+)
 
 // clientCommands lists the commands for clients and their jobs.
 var clientCommands = []CommandSpec{
-	declareCommand[wish.SaveClient]("save-client", "add a client, or change its terms and billing details"),
-	declareCommand[wish.SetClientNotes]("set-client-notes", "replace the private notes about a client"),
-	declareCommand[wish.OfferService]("offer-service", "make a listing the co-op's own offer"),
-	declareCommand[wish.PlanJob]("plan-job", "add, change or end a job for a client"),
-	declareCommand[wish.ChangeVisit]("change-visit", "move, reassign or cancel one visit of a job"),
-	declareCommand[wish.DeclineVisit]("decline-visit", "say that the user cannot come to a visit"),
-	declareCommand[wish.RecordVisit]("record-visit", "record the hours of a visit"),
-	declareCommand[wish.ProposeProbation]("propose-probation", "propose the start or end of someone's probation"),
+	declareCommand[work.SaveClient]("save-client", "add a client, or change its terms and billing details"),
+	declareCommand[work.SetClientNotes]("set-client-notes", "replace the private notes about a client"),
+	declareCommand[work.OfferService]("offer-service", "make a listing the co-op's own offer"),
+	declareCommand[work.PlanJob]("plan-job", "add, change or end a job for a client"),
+	declareCommand[work.ChangeVisit]("change-visit", "move, reassign or cancel one visit of a job"),
+	declareCommand[work.DeclineVisit]("decline-visit", "say that the user cannot come to a visit"),
+	declareCommand[work.RecordVisit]("record-visit", "record the hours of a visit"),
+	declareCommand[people.ProposeProbation]("propose-probation", "propose the start or end of someone's probation"),
 }
 
 // The endpoints for clients and their jobs.

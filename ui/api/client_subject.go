@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/client"
-	"coop/node/desk"
+	"coop/node/service/work"
 	"coop/ui/api/internal/ical"
 )
 
@@ -59,14 +59,14 @@ func writeVisitEvents(w *ical.Writer, pr *Presenter) {
 	if !pr.Me.Full() {
 		return
 	}
-	for _, x := range pr.Visits(pr.Me.ID, bank.DayOf(w.Oldest()), pr.Today()+daysAhead) {
+	for _, x := range work.Visits(pr.View, pr.Me.ID, bank.DayOf(w.Oldest()), pr.Today()+daysAhead) {
 		status := "CONFIRMED"
 		if x.Cancelled {
 			status = "CANCELLED"
 		}
-		from, until := desk.VisitTimes(x)
+		from, until := work.VisitTimes(x)
 		w.Event("visit-"+x.Date.String(), x.Job.ID, ical.Moment("DTSTART", from.UnixMilli()),
-			desk.JobTitle(pr.State, x.Job), ical.Moment("DTEND", until.UnixMilli()), "STATUS:"+status,
+			work.JobTitle(pr.State, x.Job), ical.Moment("DTEND", until.UnixMilli()), "STATUS:"+status,
 			"SEQUENCE:"+strconv.Itoa(int(x.Job.Edits)))
 	}
 }

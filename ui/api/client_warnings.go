@@ -11,8 +11,8 @@ import (
 	"coop/crdt/rules/hours"
 	"coop/crdt/rules/period"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/billing"
+	"coop/node/service/work"
 )
 
 // longVisit is the length in minutes above which a visit's start and end may have been swapped.
@@ -29,9 +29,10 @@ func (pr *Presenter) workWarnings(acts []record.ID) []*Localized {
 		switch pr.Coop.History().At(ref).Kind {
 		case hours.KindCorrect:
 			b := proposal.SignedBody[hours.CorrectBody](pr.Load(ref).Body)
-			all = append(append(all, pr.HoursTwins(pr.Load(ref))...), pr.RepricingWarning(b.Seen.Entry))
+			all = append(append(all, work.HoursTwins(pr.View, pr.Load(ref))...),
+				billing.RepricingWarning(pr.View, b.Seen.Entry))
 		case hours.KindAdd, hours.KindReview:
-			all = append(all, pr.HoursTwins(pr.Load(ref))...)
+			all = append(all, work.HoursTwins(pr.View, pr.Load(ref))...)
 		case client.KindJob:
 			j, known := pr.State.Clients.Jobs.Get(cmp.Or(proposal.SignedBody[client.JobBody](pr.Load(ref).Body).Job,
 				act))
@@ -42,14 +43,14 @@ func (pr *Presenter) workWarnings(acts []record.ID) []*Localized {
 		case client.KindVisit:
 			b := proposal.SignedBody[client.VisitBody](pr.Load(ref).Body)
 			j, _ := pr.State.Clients.Jobs.Get(b.Job)
-			if x, err := pr.Visit(j, b.Date); err == nil {
+			if x, err := work.Visit(pr.View, j, b.Date); err == nil {
 				all = append(all, pr.visitWarnings(j.ID, x.Day, x.Day)...)
 			}
 		case client.KindEdit:
 			b := proposal.SignedBody[client.EditBody](pr.Load(ref).Body)
-			all = append(all, facts.RateWarnings(pr.View, b)...)
+			all = append(all, work.RateWarnings(pr.View, b)...)
 			if b.SetArchived {
-				all = append(all, pr.FeeWarning(b.Client))
+				all = append(all, billing.FeeWarning(pr.View, b.Client))
 			}
 		}
 	}
@@ -72,12 +73,12 @@ func (pr *Presenter) dividendWarnings(id record.ID) (all []*Localized) {
 
 // visitWarnings describes the first of a job's visits between two days that clashes or is very long.
 func (pr *Presenter) visitWarnings(job record.ID, first, last bank.Day) []*reason.Reason {
-	all := pr.Visits(record.ID{}, first-1, last+1)
-	for i, clashes := range pr.Clashes(all) {
-		switch from, _ := desk.VisitTimes(all[i]); {
+	all := work.Visits(pr.View, record.ID{}, first-1, last+1)
+	for i, clashes := range work.Clashes(pr.View, all) {
+		switch from, _ := work.VisitTimes(all[i]); {
 		case all[i].Job.ID != job || all[i].Day < first || all[i].Day > last || all[i].Cancelled:
 		case all[i].Minutes > longVisit:
-			return []*reason.Reason{reason.New("job/long", desk.FormatMinutes(all[i].Minutes))}
+			return []*reason.Reason{reason.New("job/long", work.FormatMinutes(all[i].Minutes))}
 		case len(clashes) > 0:
 			return []*reason.Reason{reason.New("job/clash-on", from, clashes[0])}
 		}

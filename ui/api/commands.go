@@ -5,7 +5,12 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 )
 
 // Commands lists the commands, each with its name in the path and its summary in the API reference.
@@ -20,50 +25,51 @@ var Commands = slices.Concat(
 )
 
 var coreCommands = []CommandSpec{
-	declareCommand[wish.Pay]("pay", "pay a person or the treasury"),
-	declareCommand[wish.Request]("request", "request a payment"),
-	declareCommand[wish.Accept]("accept", "accept a payment, or pay a request"),
-	declareCommand[wish.Decline]("decline", "decline a payment or a request"),
-	declareCommand[wish.Cancel]("cancel", "cancel an unanswered payment or request"),
-	declareCommand[wish.Reverse]("reverse", "refund a payment in whole or in part"),
-	declareCommand[wish.AcceptAlways]("accept-always", "accept payments up to an amount automatically"),
-	declareCommand[wish.AcceptByHand]("accept-by-hand", "turn off auto-accept"),
-	declareCommand[wish.PayInstalment]("pay-instalment", "pay the next instalment of an approved expense"),
+	declareCommand[payments.Pay]("pay", "pay a person or the treasury"),
+	declareCommand[payments.Request]("request", "request a payment"),
+	declareCommand[payments.Accept]("accept", "accept a payment, or pay a request"),
+	declareCommand[payments.Decline]("decline", "decline a payment or a request"),
+	declareCommand[payments.Cancel]("cancel", "cancel an unanswered payment or request"),
+	declareCommand[payments.Reverse]("reverse", "refund a payment in whole or in part"),
+	declareCommand[payments.AcceptAlways]("accept-always", "accept payments up to an amount automatically"),
+	declareCommand[payments.AcceptByHand]("accept-by-hand", "turn off auto-accept"),
+	declareCommand[payments.PayInstalment]("pay-instalment", "pay the next instalment of an approved expense"),
 
-	declareCommand[wish.OpenProposal]("open-proposal", "open a proposal"),
-	declareCommand[wish.WithdrawProposal]("withdraw-proposal", "withdraw the user's own proposal"),
-	declareCommand[wish.CloseProposal]("close-proposal", "close a proposal whose voting period is over, as a teller"),
-	declareCommand[wish.DraftProposal]("draft-proposal", "create a draft that everyone can edit"),
-	declareCommand[wish.EditText]("edit-text", "edit a draft or the text of a proposal"),
+	declareCommand[decide.OpenProposal]("open-proposal", "open a proposal"),
+	declareCommand[decide.WithdrawProposal]("withdraw-proposal", "withdraw the user's own proposal"),
+	declareCommand[decide.CloseProposal]("close-proposal", "close a proposal whose voting period is over, as a teller"),
+	declareCommand[decide.DraftProposal]("draft-proposal", "create a draft that everyone can edit"),
+	declareCommand[decide.EditText]("edit-text", "edit a draft or the text of a proposal"),
 
-	declareCommand[wish.AddListing]("add-listing", "post an offer or a need"),
-	declareCommand[wish.EditListing]("edit-listing", "edit the user's own listing"),
-	declareCommand[wish.CloseListing]("close-listing", "close the user's own listing"),
-	declareCommand[wish.ReopenListing]("reopen-listing", "reopen a closed listing"),
-	declareCommand[wish.BringListings]("bring-listings",
+	declareCommand[market.AddListing]("add-listing", "post an offer or a need"),
+	declareCommand[market.EditListing]("edit-listing", "edit the user's own listing"),
+	declareCommand[market.CloseListing]("close-listing", "close the user's own listing"),
+	declareCommand[market.ReopenListing]("reopen-listing", "reopen a closed listing"),
+	declareCommand[market.BringListings]("bring-listings",
 		"create those of the given listings that the user does not have"),
-	declareCommand[wish.Comment]("comment", "comment on a listing or a proposal"),
-	declareCommand[wish.EditComment]("edit-comment", "edit the user's own comment"),
-	declareCommand[wish.WithdrawComment]("withdraw-comment", "withdraw a comment, leaving a placeholder"),
+	declareCommand[market.Comment]("comment", "comment on a listing or a proposal"),
+	declareCommand[market.EditComment]("edit-comment", "edit the user's own comment"),
+	declareCommand[market.WithdrawComment]("withdraw-comment", "withdraw a comment, leaving a placeholder"),
 
-	declareCommand[wish.Erase]("erase", "permanently erase the user's own listing or comment from all computers"),
-	declareCommand[wish.Hide]("hide", "hide a listing or a comment for everyone, as a moderator"),
-	declareCommand[wish.Show]("show", "show a hidden listing or comment again, as a moderator"),
+	declareCommand[market.Erase]("erase", "permanently erase the user's own listing or comment from all computers"),
+	declareCommand[market.Hide]("hide", "hide a listing or a comment for everyone, as a moderator"),
+	declareCommand[market.Show]("show", "show a hidden listing or comment again, as a moderator"),
 
-	declareCommand[wish.Admit]("admit", "approve or forward a join request"),
-	declareCommand[wish.Rename]("rename", "change the user's name"),
-	declareCommand[wish.Leave]("leave", "leave the co-op"),
-	declareCommand[wish.TakeBackInvite]("take-back-invite", "revoke an invitation"),
-	declareCommand[wish.RevokeDevice]("revoke-device", "revoke one of the user's computers"),
-	declareCommand[wish.NameSpare]("name-spare", "register a spare recovery phrase in case the current one is stolen"),
-	declareCommand[wish.PassSeat]("pass-seat", "move the user's teller seat to another of their computers"),
+	declareCommand[people.Admit]("admit", "approve or forward a join request"),
+	declareCommand[people.Rename]("rename", "change the user's name"),
+	declareCommand[people.Leave]("leave", "leave the co-op"),
+	declareCommand[people.TakeBackInvite]("take-back-invite", "revoke an invitation"),
+	declareCommand[computer.RevokeDevice]("revoke-device", "revoke one of the user's computers"),
+	declareCommand[computer.NameSpare]("name-spare",
+		"register a spare recovery phrase in case the current one is stolen"),
+	declareCommand[computer.PassSeat]("pass-seat", "move the user's teller seat to another of their computers"),
 }
 
 // CommandSpec describes the endpoint of one command. See [Commands].
 type CommandSpec struct {
 	Name, Does string
 	Type       reflect.Type
-	read       func([]byte) (wish.Command, error)
+	read       func([]byte) (command.Command, error)
 }
 
 type (
@@ -88,17 +94,18 @@ type (
 	}
 )
 
-func declareCommand[W wish.Command](name, does string) CommandSpec {
-	return CommandSpec{Name: name, Does: does, Type: reflect.TypeFor[W](), read: func(b []byte) (wish.Command, error) {
-		var cmd W
-		err := decodeStrict(b, &cmd)
-		return WithLanguageChecks(cmd), err
-	}}
+func declareCommand[W command.Command](name, does string) CommandSpec {
+	return CommandSpec{Name: name, Does: does, Type: reflect.TypeFor[W](),
+		read: func(b []byte) (command.Command, error) {
+			var cmd W
+			err := decodeStrict(b, &cmd)
+			return WithLanguageChecks(cmd), err
+		}}
 }
 
 // pathOf returns the path to which a command is posted. It panics if the command is not in [Commands].
-func pathOf(cmd wish.Command) string {
-	if vote, ok := cmd.(wish.Vote); ok {
+func pathOf(cmd command.Command) string {
+	if vote, ok := cmd.(decide.Vote); ok {
 		cmd = vote.Ballot()
 	}
 	for _, row := range Commands {

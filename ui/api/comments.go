@@ -8,8 +8,9 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 type (
@@ -53,7 +54,7 @@ func (pr *Presenter) comments(subjects ...record.ID) (out []Comment, more int) {
 	out = []Comment{}
 	var refs []history.Ref
 	for _, about := range subjects {
-		refs = slices.AppendSeq(refs, facts.RefsOfComments(pr.View, about))
+		refs = slices.AppendSeq(refs, market.RefsOfComments(pr.View, about))
 	}
 	slices.SortFunc(refs, pr.causalOrder)
 	refs = slices.Compact(refs)
@@ -89,19 +90,19 @@ func (pr *Presenter) commentInThread(ref history.Ref) Comment {
 
 // listComments returns a page of comments, without the limit per author.
 func listComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err error) {
-	about, err := desk.FindSubject(pr.State, q.ID)
+	about, err := decide.FindSubject(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
 	page, err := newPager(q.Page, pr.causalOrder, func(typed string) (history.Ref, error) {
-		c, err := desk.FindComment(pr.State, typed)
+		c, err := view.FindComment(pr.State, typed)
 		ref, _ := pr.Coop.History().Find(c.ID)
 		return ref, err
 	})
 	if err != nil {
 		return out, err
 	}
-	for ref := range facts.RefsOfComments(pr.View, about) {
+	for ref := range market.RefsOfComments(pr.View, about) {
 		page.offer(ref)
 	}
 	out.Comments, out.Next = convertPage(page, pr.commentInThread, func(row Comment) record.ID { return row.ID })
@@ -109,7 +110,7 @@ func listComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err e
 }
 
 func getComment(pr *Presenter, q IDRequest) (Comment, error) {
-	c, err := desk.FindComment(pr.State, q.ID)
+	c, err := view.FindComment(pr.State, q.ID)
 	if err != nil {
 		return Comment{}, err
 	}
@@ -131,6 +132,6 @@ func (pr *Presenter) comment(c listing.Comment) Comment {
 			out.Text, _ = pr.readText(c.ID)
 		}
 	}
-	out.Text, out.Links = desk.ShowMentions(pr.State, out.Text, pr.labels.Name), commentLinks(pr, c)
+	out.Text, out.Links = view.ShowMentions(pr.State, out.Text, pr.labels.Name), commentLinks(pr, c)
 	return out
 }

@@ -6,14 +6,15 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/market"
 )
 
 // checkNoLostCharacters refuses a command with U+FFFD in its text. The character stands for one that a wrong encoding
 // has destroyed, and a signed record could never be corrected. Listings from a previous co-op are copied as they are.
 func checkNoLostCharacters(request any) error {
-	_, isCommand := request.(wish.Command)
-	if _, isCopy := request.(*wish.BringListings); !isCommand || isCopy {
+	_, isCommand := request.(command.Command)
+	if _, isCopy := request.(*market.BringListings); !isCommand || isCopy {
 		return nil
 	}
 	if word := findLostCharacter(reflect.ValueOf(request)); word != "" {

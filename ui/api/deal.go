@@ -8,7 +8,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/deal"
-	"coop/node/desk"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 type (
@@ -85,7 +86,7 @@ func (d Deal) Allows(action string) bool { return slices.Contains(d.Can, action)
 
 func listDeals(pr *Presenter, q DealsRequest) (out DealsResponse, err error) {
 	page, err := newPager(q.Page, func(a, b deal.Deal) int { return int(b.Number - a.Number) },
-		findIn(pr, desk.FindDeal))
+		findIn(pr, view.FindDeal))
 	if err != nil {
 		return out, err
 	}
@@ -112,7 +113,7 @@ func listDeals(pr *Presenter, q DealsRequest) (out DealsResponse, err error) {
 // dealFilter returns the party and the listing that q selects. Either may be zero.
 func dealFilter(pr *Presenter, q DealsRequest) (who, on record.ID, err error) {
 	if q.Listing != "" {
-		l, err := desk.FindListing(pr.State, q.Listing)
+		l, err := view.FindListing(pr.State, q.Listing)
 		on = l.ID
 		if err != nil || q.Who == "" {
 			return who, on, err
@@ -127,31 +128,31 @@ func personOrMe(pr *Presenter, typed string) (record.ID, error) {
 	if typed == "" {
 		return pr.Me.ID, nil
 	}
-	m, err := desk.FindMember(pr.State, typed)
+	m, err := view.FindMember(pr.State, typed)
 	return m.ID, err
 }
 
 func getDeal(pr *Presenter, q IDRequest) (Deal, error) {
-	d, err := desk.FindDeal(pr.State, q.ID)
+	d, err := view.FindDeal(pr.State, q.ID)
 	if err != nil {
 		return Deal{}, err
 	}
 	out := pr.deal(d)
-	out.Mediators = pr.whos(pr.Mediators(d))
+	out.Mediators = pr.whos(market.Mediators(pr.View, d))
 	for _, s := range d.Steps {
 		step := DealStep{
-			Event: string(s.Event), What: pr.localize(desk.DescribeStep(d, s)), Amount: pr.amount(s.Amount, d.Unit),
+			Event: string(s.Event), What: pr.localize(market.DescribeStep(d, s)), Amount: pr.amount(s.Amount, d.Unit),
 			Note: s.Note, Time: time.UnixMilli(s.Time).UTC(), Record: s.Act,
 		}
 		if s.Cause == "" {
-			step.What = pr.localize(pr.WithHelper(desk.DescribeStep(d, s), s.Act))
+			step.What = pr.localize(pr.WithHelper(market.DescribeStep(d, s), s.Act))
 			step.By = new(pr.who(s.By))
 		}
 		out.Steps = append(out.Steps, step)
 	}
-	out.Warnings = appendEach(out.Warnings, pr.DealWarnings(d), pr.localize)
+	out.Warnings = appendEach(out.Warnings, market.DealWarnings(pr.View, d), pr.localize)
 	for _, c := range d.Reviews {
-		out.Reviews = append(out.Reviews, describeReview(pr, pr.ReviewOf(d, c)))
+		out.Reviews = append(out.Reviews, describeReview(pr, market.ReviewOf(pr.View, d, c)))
 	}
 	return out, nil
 }
@@ -161,7 +162,7 @@ func (pr *Presenter) dealTitle(d deal.Deal) string {
 	if d.Title == "" && pr.State.Erased.Has(d.Listing) {
 		return pr.label(reason.New("deal/erased-listing"))
 	}
-	return pr.RequestedTitle(d)
+	return market.RequestedTitle(pr.View, d)
 }
 
 func (pr *Presenter) deal(d deal.Deal) Deal {
@@ -169,7 +170,7 @@ func (pr *Presenter) deal(d deal.Deal) Deal {
 		ID: d.ID, Listing: d.Listing, Title: pr.dealTitle(d), Requester: pr.who(d.Requester),
 		Provider: pr.who(d.Provider()), Recipient: pr.who(d.Recipient()), Count: d.Count, Loan: d.Loan,
 		Time:   time.UnixMilli(d.Steps[0].Time).UTC(),
-		Status: string(d.Status), Open: d.Open(), Overdue: pr.Overdue(d),
+		Status: string(d.Status), Open: d.Open(), Overdue: market.Overdue(pr.View, d),
 		Unit: d.Unit, Amount: pr.amount(d.Amount, d.Unit), Estimate: pr.amount(d.Estimate, d.Unit),
 		Reserved: pr.amount(d.Reserved, d.Unit), Payment: idOf(d.Payment),
 		From: timeOf(d.From), Until: timeOf(d.Until), Can: []string{},
@@ -187,7 +188,7 @@ func (pr *Presenter) deal(d deal.Deal) Deal {
 	if d.Day != 0 {
 		out.Day = time.UnixMilli(d.Day * deal.MillisPerDay).UTC().Format(time.DateOnly)
 	}
-	for _, kind := range pr.DealActions(d) {
+	for _, kind := range market.DealActions(pr.View, d) {
 		out.Can = append(out.Can, strings.TrimPrefix(kind, "deal/"))
 	}
 	committed, _ := pr.State.Committed.Deals.Deals.Get(d.ID)

@@ -2,7 +2,8 @@ package api
 
 import (
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 type (
@@ -37,14 +38,14 @@ type (
 func getMatches(pr *Presenter, q MatchesRequest) (MatchesResponse, error) {
 	var only record.ID
 	if q.Listing != "" {
-		l, err := desk.FindListing(pr.State, q.Listing)
+		l, err := view.FindListing(pr.State, q.Listing)
 		if err != nil {
 			return MatchesResponse{}, err
 		}
 		only = l.ID
 	}
 	out := MatchesResponse{Matches: []Match{}}
-	for _, m := range pr.Matches(only) {
+	for _, m := range market.Matches(pr.View, only) {
 		match := Match{Listing: pr.listing(m.Mine)}
 		match.With = appendEach(match.With, m.Others, pr.listing)
 		out.Matches = append(out.Matches, match)

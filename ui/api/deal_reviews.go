@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/service/market"
 )
 
 type (
@@ -39,9 +39,9 @@ func (r Review) Positive() bool { return r.Recommends != nil && *r.Recommends }
 func listReviews(pr *Presenter, q WhoRequest) (ReviewsResponse, error) {
 	who, err := personOrMe(pr, q.Who)
 	out := ReviewsResponse{Who: pr.who(who), Reviews: []Review{}}
-	for _, r := range pr.ReviewsAbout(who) {
+	for _, r := range market.ReviewsAbout(pr.View, who) {
 		out.Reviews = append(out.Reviews, describeReview(pr, r))
-		if r.State == desk.ReviewPublished {
+		if r.State == market.ReviewPublished {
 			out.Published++
 		}
 		if r.Recommends {
@@ -51,14 +51,14 @@ func listReviews(pr *Presenter, q WhoRequest) (ReviewsResponse, error) {
 	return out, err
 }
 
-func describeReview(pr *Presenter, r desk.Review) Review {
+func describeReview(pr *Presenter, r market.Review) Review {
 	out := Review{
 		ID: r.Doc, Deal: r.Deal.ID, Title: pr.dealTitle(r.Deal), Author: pr.who(r.By),
 		About: pr.who(r.Deal.Other(r.By)),
 		Time:  time.UnixMilli(r.Time).UTC(), State: string(r.State), Text: text.Lines(r.Text), Late: r.Late,
 		Hidden: pr.State.Hidden.Has(r.Doc),
 	}
-	if r.State == desk.ReviewPublished {
+	if r.State == market.ReviewPublished {
 		out.Recommends = &r.Recommends
 	}
 	return out

@@ -4,22 +4,23 @@ import (
 	"context"
 
 	"coop/crdt/rules/listing"
-	"coop/node/wish"
+	"coop/node/service/market"
 )
 
 // dealCommands lists the commands for deals.
 var dealCommands = []CommandSpec{
-	declareCommand[wish.RequestDeal]("request-deal", "request what a listing offers, or offer to help with a need"),
-	declareCommand[wish.AcceptDeal]("accept-deal", "accept a request on the user's listing, which reserves its amount"),
-	declareCommand[wish.DeclineDeal]("decline-deal", "decline a request on the user's listing"),
-	declareCommand[wish.CancelDeal]("cancel-deal", "cancel a deal, or ask its provider to"),
-	declareCommand[wish.DeliverDeal]("deliver-deal", "state that the goods were delivered or the work was done"),
-	declareCommand[wish.ReceiveDeal]("receive-deal", "confirm the receipt of goods or work, and pay for it"),
-	declareCommand[wish.ReturnLoan]("return-loan", "record that a lent item was returned"),
-	declareCommand[wish.DisputeDeal]("dispute-deal", "dispute a deal"),
-	declareCommand[wish.SettleDeal]("settle-deal", "propose or agree to the amount that settles a dispute"),
-	declareCommand[wish.ReviewDeal]("review-deal", "review the other party of a completed deal"),
-	declareCommand[wish.SetStock]("set-stock",
+	declareCommand[market.RequestDeal]("request-deal", "request what a listing offers, or offer to help with a need"),
+	declareCommand[market.AcceptDeal]("accept-deal",
+		"accept a request on the user's listing, which reserves its amount"),
+	declareCommand[market.DeclineDeal]("decline-deal", "decline a request on the user's listing"),
+	declareCommand[market.CancelDeal]("cancel-deal", "cancel a deal, or ask its provider to"),
+	declareCommand[market.DeliverDeal]("deliver-deal", "state that the goods were delivered or the work was done"),
+	declareCommand[market.ReceiveDeal]("receive-deal", "confirm the receipt of goods or work, and pay for it"),
+	declareCommand[market.ReturnLoan]("return-loan", "record that a lent item was returned"),
+	declareCommand[market.DisputeDeal]("dispute-deal", "dispute a deal"),
+	declareCommand[market.SettleDeal]("settle-deal", "propose or agree to the amount that settles a dispute"),
+	declareCommand[market.ReviewDeal]("review-deal", "review the other party of a completed deal"),
+	declareCommand[market.SetStock]("set-stock",
 		"set how many items of the user's listing are available, and on what terms"),
 }
 

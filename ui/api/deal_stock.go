@@ -10,8 +10,8 @@ import (
 	"coop/crdt/rules/deal"
 	"coop/crdt/rules/listing"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 type (
@@ -48,20 +48,20 @@ type (
 const MonthLayout = "2006-01"
 
 func getStock(pr *Presenter, q IDRequest) (Stock, error) {
-	l, err := desk.FindListing(pr.State, q.ID)
+	l, err := view.FindListing(pr.State, q.ID)
 	stock, counted := pr.State.Deals.Stocks.Get(l.ID)
 	if !counted {
 		stock.Mode = deal.Unlimited
 	}
 	out := Stock{
-		Listing: l.ID, Mode: wish.StockModes[stock.Mode], Count: stock.Count, Loan: stock.Loan,
+		Listing: l.ID, Mode: market.StockModes[stock.Mode], Count: stock.Count, Loan: stock.Loan,
 		Queue: pr.State.Deals.QueueLen(l.ID),
 	}
 	out.Taken, _ = pr.State.Deals.Taken.Get(l.ID)
 	if stock.Unit != "" {
 		out.Price = new(pr.amountOf(stock.Price, stock.Unit))
 	}
-	price, exact := desk.ItemPrice(pr.State, l)
+	price, exact := market.ItemPrice(pr.State, l)
 	current := exact && l.Kind == listing.Offer && price == reason.Amount{N: stock.Price, Unit: stock.Unit}
 	out.Outdated = stock.Mode == deal.FirstCome && !current
 	return out, err
@@ -76,7 +76,7 @@ func listCalendar(pr *Presenter, q CalendarRequest) (out CalendarResponse, err e
 	candidates, scanned := pr.State.Deals.OfParty(pr.Me.ID, pr.State.Deals.Next()), 0
 	var on record.ID
 	if q.Listing != "" {
-		l, err := desk.FindListing(pr.State, q.Listing)
+		l, err := view.FindListing(pr.State, q.Listing)
 		if err != nil {
 			return out, err
 		}

@@ -4,6 +4,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/deal"
 	"coop/crdt/rules/proposal"
+	"coop/node/service/market"
 )
 
 func dealSubject() subject {
@@ -53,7 +54,7 @@ func (d Deal) cells() []cell {
 func reviewRows(pr *Presenter, p *rowPage) error {
 	return eachInPage(p, pr.State.Deals.Deals, dealNumber, func(_ record.ID, d deal.Deal) error {
 		for _, c := range d.Reviews {
-			p.add(describeReview(pr, pr.ReviewOf(d, c)))
+			p.add(describeReview(pr, market.ReviewOf(pr.View, d, c)))
 		}
 		return nil
 	})

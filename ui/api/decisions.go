@@ -15,10 +15,14 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/sync/replica"
-	"coop/ui/api/internal/facts"
 )
 
 type (
@@ -248,7 +252,7 @@ type (
 
 func (pr *Presenter) proposals(q ProposalsRequest) (out ProposalsResponse, err error) {
 	page, err := newPager(q.Page, rankedID.compare, func(typed string) (rankedID, error) {
-		p, err := desk.FindProposal(pr.State, typed)
+		p, err := view.FindProposal(pr.State, typed)
 		return rankedID{pr.sortableTime(p.Opened), p.ID}, err
 	})
 	if err != nil {
@@ -256,7 +260,7 @@ func (pr *Presenter) proposals(q ProposalsRequest) (out ProposalsResponse, err e
 	}
 	var about member.Member
 	if q.About != "" {
-		if about, err = desk.FindMember(pr.State, q.About); err != nil {
+		if about, err = view.FindMember(pr.State, q.About); err != nil {
 			return out, err
 		}
 	}
@@ -266,7 +270,7 @@ func (pr *Presenter) proposals(q ProposalsRequest) (out ProposalsResponse, err e
 		p, _ := pr.State.Proposals.Proposals.Get(id)
 		text, _ := pr.State.Texts.Get(p.Doc)
 		return query.Finds(p.Title, text.Text) && (q.About == "" || targetsMember(p, about)) &&
-			!desk.PartOfFounding(pr.State, p)
+			!view.PartOfFounding(pr.State, p)
 	}
 	rows := proposalsWithStatus(pr, proposal.Status(q.Status))
 	for ; len(rows) > 0 && pr.sortableTime(rows[0].rank) != rows[0].rank; rows = rows[1:] { // dated in the future
@@ -297,11 +301,11 @@ func targetsMember(p proposal.Proposal, m member.Member) bool {
 // listDrafts returns a page of the texts that have not been proposed.
 func listDrafts(pr *Presenter, q DraftsRequest) (out DraftsResponse, err error) {
 	byID := func(a, b proposal.Text) int { return a.ID.Compare(b.ID) }
-	page, err := newPager(q.Page, byID, findIn(pr, desk.FindText))
+	page, err := newPager(q.Page, byID, findIn(pr, view.FindText))
 	if err != nil {
 		return out, err
 	}
-	proposed := facts.ProposalsByText(pr.View)
+	proposed := decide.ProposalsByText(pr.View)
 	query := listing.NewQuery(q.Search, "")
 	for _, t := range pr.State.Texts.All() {
 		_, gone := proposed[t.ID]
@@ -316,13 +320,13 @@ func listDrafts(pr *Presenter, q DraftsRequest) (out DraftsResponse, err error) 
 
 // getDraft returns the current version of a draft, given its id or that of its proposal.
 func getDraft(pr *Presenter, q IDRequest) (Draft, error) {
-	t, err := desk.FindText(pr.State, q.ID)
+	t, err := view.FindText(pr.State, q.ID)
 	if err != nil {
 		return Draft{}, err
 	}
 	out := Draft{ID: t.ID, Title: t.Title, Owner: pr.who(t.Owner), Version: pr.Coop.Library().Version(t.ID)}
 	out.Text, out.Apart = pr.readText(t.ID)
-	if p, is := facts.ProposalsByText(pr.View)[t.ID]; is {
+	if p, is := decide.ProposalsByText(pr.View)[t.ID]; is {
 		out.Proposal = pr.decision(p.ID)
 	}
 	return out, nil
@@ -336,7 +340,7 @@ func getProposal(pr *Presenter, q IDRequest) (Proposal, error) {
 // AbridgedProposal is like [ProposalRoute], but if a poll with options counts more than maxBallots ballots, it leaves
 // out the counted ones that give no reason. It reports whether it did.
 func (pr *Presenter) AbridgedProposal(q IDRequest, maxBallots int) (out Proposal, abridged bool, err error) {
-	p, err := desk.FindProposal(pr.State, q.ID)
+	p, err := view.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return out, false, err
 	}
@@ -366,7 +370,8 @@ func (pr *Presenter) fillMine(out *Mine, p proposal.Proposal) {
 		out.NoVote = pr.localize(reason.Of(why))
 	} else if proposals.AfterConclusion(p, poll, pr.Me.ID) {
 		out.NoVote = pr.localize(reason.New("room/concluded"))
-	} else if !proposals.AcceptsVotes(p.ID) && (!proposals.JoinsRoom(poll, pr.Me.ID) || pr.VotingStopped(p)) {
+	} else if !proposals.AcceptsVotes(p.ID) &&
+		(!proposals.JoinsRoom(poll, pr.Me.ID) || decide.VotingStopped(pr.View, p)) {
 		out.NoVote = pr.localize(reason.New("vote/closed"))
 	}
 	out.Amend = out.NoVote == nil && proposals.Amendable(p) == nil
@@ -376,8 +381,8 @@ func (pr *Presenter) fillMine(out *Mine, p proposal.Proposal) {
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
 	out.Withdraw = pr.Coop.Try(pr.Device, proposal.KindWithdraw, name) == nil
 	due := (p.TimeOver(pr.Now.UnixMilli()) && !proposals.Items.Has(p.ID)) || proposals.AllVoted(p, poll)
-	if poll.Encrypted() && pr.VotingStopped(p) { // the meeting has no result until the close
-		_, closing, _ := pr.ItemTimes(p)
+	if poll.Encrypted() && decide.VotingStopped(pr.View, p) { // the meeting has no result until the close
+		_, closing, _ := decide.ItemTimes(pr.View, p)
 		due = !pr.Now.Before(closing)
 	}
 	out.Close = due && p.Closable(pr.State.People, pr.Device) == nil && proposals.Unclosed(p.ID)
@@ -387,10 +392,11 @@ func (pr *Presenter) fillMine(out *Mine, p proposal.Proposal) {
 // tryVoting returns why the user cannot vote on p, or nil.
 func (pr *Presenter) tryVoting(p proposal.Proposal, poll proposal.Poll) error {
 	if poll.Procedure.Secret {
-		return pr.CheckSecretBallot(p, pr.Me.ID)
+		return decide.CheckSecretBallot(pr.View, p, pr.Me.ID)
 	}
 	kind, vote := poll.BallotRecord(poll.Revision, anyMarks(poll), "-")
-	return cmp.Or(pr.CheckEntitled(p), pr.Coop.Try(pr.Device, kind, vote), pr.CheckBallotOffered(p))
+	return cmp.Or(decide.CheckEntitled(pr.View, p), pr.Coop.Try(pr.Device, kind, vote),
+		decide.CheckBallotOffered(pr.View, p))
 }
 
 // anyMarks returns a valid ballot, with which to try whether someone may vote.
@@ -407,12 +413,12 @@ func anyMarks(poll proposal.Poll) []int {
 }
 
 func previewProposal(pr *Presenter, q OpeningRequest) (Opening, error) {
-	return pr.Opening(wish.OpenProposal{Effects: q.Effects, Days: q.Days})
+	return pr.Opening(decide.OpenProposal{Effects: q.Effects, Days: q.Days})
 }
 
 // Opening previews the proposal that w would open.
-func (pr *Presenter) Opening(cmd wish.OpenProposal) (out Opening, err error) {
-	d, err := cmd.PollTerms(wish.NewAuthor(pr.View))
+func (pr *Presenter) Opening(cmd decide.OpenProposal) (out Opening, err error) {
+	d, err := cmd.PollTerms(service.NewAuthor(pr.View))
 	if err == nil {
 		err = checkEffectNouns(pr.View, proposal.AllEffects(d.Effects, d.Choices))
 	}
@@ -450,9 +456,9 @@ func (pr *Presenter) Opening(cmd wish.OpenProposal) (out Opening, err error) {
 		out.Needed, out.Turnout = out.Result.Support.Needed, out.Result.Turnout.Needed
 	}
 	p.Status = proposal.StatusOpen
-	out.Cautions = appendEach(nil, facts.Cautions(pr.View, p), pr.localize)
-	out.SlowVoters = pr.localize(pr.SlowVoters(p, poll))
-	if same := pr.DuplicateProposal(d.Title, d.Effects); same != nil {
+	out.Cautions = appendEach(nil, service.Cautions(pr.View, p), pr.localize)
+	out.SlowVoters = pr.localize(peers.SlowVoters(pr.View, p, poll))
+	if same := payments.DuplicateProposal(pr.View, d.Title, d.Effects); same != nil {
 		out.Duplicate = &Decision{ID: same.ID, Title: pr.DisplayTitle(*same)}
 	}
 	for _, e := range d.Effects {
@@ -474,7 +480,7 @@ func (pr *Presenter) fullProposal(p proposal.Proposal) Proposal {
 // proposalWithoutVotes is like [Presenter.fullProposal], but does not list the votes.
 func (pr *Presenter) proposalWithoutVotes(p proposal.Proposal) Proposal {
 	out := pr.proposal(p)
-	text, unread := desk.TextOf(pr.Coop, p)
+	text, unread := view.TextOf(pr.Coop, p)
 	out.Text = text
 	if unread != nil {
 		out.TextUnread = pr.localize(reason.Of(unread))
@@ -497,7 +503,7 @@ func verificationCode(e proposal.Effect) string {
 	if e.Kind != proposal.EffectRecover {
 		return ""
 	}
-	return desk.WordsOf(e.Body)
+	return view.WordsOf(e.Body)
 }
 
 func (pr *Presenter) proposal(p proposal.Proposal) Proposal {
@@ -514,7 +520,7 @@ func describeProposal(pr *Presenter, p proposal.Proposal, effect func(*Presenter
 	}
 	pr.fillCount(&out, p)
 	out.AwaitsVoters = out.Over && len(replica.AwaitedVoters(pr.State, p)) > 0
-	if teller, early := pr.ClosedEarly(p); early {
+	if teller, early := decide.ClosedEarly(pr.View, p); early {
 		out.ClosedEarlyBy = new(pr.who(teller))
 	}
 	poll := pr.State.Proposals.PollOf(p.ID)
@@ -554,11 +560,12 @@ func describeProposal(pr *Presenter, p proposal.Proposal, effect func(*Presenter
 		}
 		out.Waits = pr.pendingReason(act)
 	}
-	for _, power := range pr.HostPowers(proposal.AllEffects(p.Effects, pr.State.Proposals.PollOf(p.ID).Choices)) {
+	for _, power := range computer.HostPowers(pr.View,
+		proposal.AllEffects(p.Effects, pr.State.Proposals.PollOf(p.ID).Choices)) {
 		out.Powers = append(out.Powers, pr.localize(power))
 	}
-	out.Excess, out.Cautions = describeExcess(pr, p), appendEach(nil, facts.Cautions(pr.View, p), pr.localize)
-	if who := pr.Unseats(p); who != nil {
+	out.Excess, out.Cautions = describeExcess(pr, p), appendEach(nil, service.Cautions(pr.View, p), pr.localize)
+	if who := tellers.Unseats(pr.View, p); who != nil {
 		out.Unseats = pr.whos(who)
 	}
 	return out
@@ -591,8 +598,8 @@ func (pr *Presenter) ownRelation(p proposal.Proposal) *Mine {
 		return nil
 	}
 	vote, _ := pr.State.Proposals.Voted(p.ID, pr.Me.ID)
-	out := &Mine{Vote: string(vote.Option), Reason: vote.Reason, Asked: pr.AwaitsVote(p)}
-	if pr.VotedLate(p) {
+	out := &Mine{Vote: string(vote.Option), Reason: vote.Reason, Asked: decide.AwaitsVote(pr.View, p)}
+	if decide.VotedLate(pr.View, p) {
 		out.Late = pr.localize(reason.New("journey/vote-late"))
 	}
 	if last, voted := pr.State.Proposals.LastVote(p.ID, pr.Me.ID); voted {
@@ -609,7 +616,7 @@ func (pr *Presenter) ownRelation(p proposal.Proposal) *Mine {
 func (pr *Presenter) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 	writer := newBallotWriter(pr, p.ID)
 	confirms := func(voter record.ID, vote proposal.Vote) bool { // see [AgendaItem.Witnesses]
-		return vote.Late && len(p.Effects) > 1 && pr.ConfirmsForBoard(p, voter, vote)
+		return vote.Late && len(p.Effects) > 1 && decide.ConfirmsForBoard(pr.View, p, voter, vote)
 	}
 	if s := pr.State.Proposals; writer.poll.Encrypted() && s.Unclosed(p.ID) && s.Grants.Len() > 0 { // as in its turnout
 		_, writer.poll.Proxies = s.Forecast(pr.State.People, p)

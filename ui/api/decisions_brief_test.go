@@ -6,13 +6,13 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
 func TestBriefEffectCountsThePeopleThatItLeavesOut(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	err := ana.Node.Read(t.Context(), func(v *desk.View) {
+	err := ana.Node.Read(t.Context(), func(v *view.View) {
 		pr := NewPresenter(v, words.Speaker{Language: words.English})
 		for people, named := range map[int]int{1: 1, 10: 10, 11: 5, 100: 5} {
 			got := briefEffect(pr, proposal.Effect{Kind: proposal.EffectMembers, Members: make([]record.ID, people)})

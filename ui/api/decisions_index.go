@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // proposalsWithStatus returns the proposals with a status, or all for "", ranked by the time that their authors state.
@@ -17,7 +17,7 @@ func proposalsWithStatus(pr *Presenter, status proposal.Status) []rankedID {
 		return open
 	}
 	all := pr.State.Proposals.Proposals
-	return desk.Derive(pr.View, "proposals by status", all.Identity(), func() map[proposal.Status][]rankedID {
+	return view.Derive(pr.View, "proposals by status", all.Identity(), func() map[proposal.Status][]rankedID {
 		lists := map[proposal.Status][]rankedID{}
 		for id, p := range all.All() {
 			row := rankedID{p.Opened, id}
@@ -34,7 +34,7 @@ func proposalsWithStatus(pr *Presenter, status proposal.Status) []rankedID {
 // [ProposalsRequest.Brief].
 func (pr *Presenter) LatestDecisions() iter.Seq[Proposal] {
 	all, history := pr.State.Proposals.Proposals, pr.Coop.History()
-	rows := slices.Clone(desk.Derive(pr.View, "proposals by decision", all.Identity(), func() (rows []rankedID) {
+	rows := slices.Clone(view.Derive(pr.View, "proposals by decision", all.Identity(), func() (rows []rankedID) {
 		for id, p := range all.All() {
 			ref, held := history.Find(p.Decided)
 			if held && (p.Status == proposal.StatusPassed || p.Status == proposal.StatusRejected) {
@@ -50,7 +50,7 @@ func (pr *Presenter) LatestDecisions() iter.Seq[Proposal] {
 	return func(yield func(Proposal) bool) {
 		for _, row := range rows {
 			p, _ := all.Get(row.id)
-			if !desk.PartOfFounding(pr.State, p) && !yield(describeProposal(pr, p, briefEffect)) {
+			if !view.PartOfFounding(pr.State, p) && !yield(describeProposal(pr, p, briefEffect)) {
 				return
 			}
 		}

@@ -7,7 +7,9 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/messages"
+	"coop/node/service/peers"
+	"coop/node/view"
 )
 
 type (
@@ -34,8 +36,9 @@ type (
 
 // Waits reports whether the change has yet to reach someone or to be confirmed.
 func (d Delivery) Waits() bool {
-	state := desk.Delivery(d.State)
-	return d.Pending || state == desk.DeliveryUnsent || state == desk.DeliverySending || state == desk.DeliveryUnknown
+	state := peers.Delivery(d.State)
+	return d.Pending || state == peers.DeliveryUnsent || state == peers.DeliverySending ||
+		state == peers.DeliveryUnknown
 }
 
 // delivery describes a record that needs no confirmation. The recipient may be zero.
@@ -44,11 +47,11 @@ func (pr *Presenter) delivery(id, recipient record.ID) Delivery {
 	if !held {
 		return Delivery{}
 	}
-	state := pr.DeliveryOf(ref)
+	state := peers.DeliveryOf(pr.View, ref)
 	out := Delivery{State: string(state)}
-	if state == desk.DeliveryReached && recipient != (record.ID{}) && recipient != pr.Own().Me.ID {
+	if state == peers.DeliveryReached && recipient != (record.ID{}) && recipient != pr.Own().Me.ID {
 		m, _ := pr.State.People.Members.Get(recipient)
-		if slices.ContainsFunc(m.Devices, func(key record.Key) bool { return pr.Holds(key, ref) }) {
+		if slices.ContainsFunc(m.Devices, func(key record.Key) bool { return peers.Holds(pr.View, key, ref) }) {
 			out.To = Who{recipient, pr.name(recipient)}
 		}
 	}
@@ -58,7 +61,7 @@ func (pr *Presenter) delivery(id, recipient record.ID) Delivery {
 // documentDelivery describes the latest edit of a document.
 func (pr *Presenter) documentDelivery(id record.ID) Delivery {
 	if last, edited := pr.Coop.Library().Edited(id); edited {
-		return Delivery{State: string(pr.DeliveryOf(last))}
+		return Delivery{State: string(peers.DeliveryOf(pr.View, last))}
 	}
 	return pr.delivery(id, record.ID{})
 }
@@ -66,8 +69,8 @@ func (pr *Presenter) documentDelivery(id record.ID) Delivery {
 // actDelivery describes an operation. A sole teller confirms its own at once, but they still have to be delivered.
 func (pr *Presenter) actDelivery(id record.ID, confirmed bool) Delivery {
 	out := pr.delivery(id, record.ID{})
-	switch state := desk.Delivery(out.State); {
-	case confirmed && (state == "" || state == desk.DeliverySaved || state == desk.DeliveryReached):
+	switch state := peers.Delivery(out.State); {
+	case confirmed && (state == "" || state == peers.DeliverySaved || state == peers.DeliveryReached):
 		out.State = "confirmed"
 	case state != "":
 		out.Pending = !confirmed
@@ -88,14 +91,14 @@ const maxArrived = 10_000
 
 // arrived returns what came after the last gap, or zero once the user has been told.
 func (pr *Presenter) arrived() Arrived {
-	return desk.Derive(pr.View, "arrived", pr.Arrived, func() (out Arrived) {
+	return view.Derive(pr.View, "arrived", pr.Arrived, func() (out Arrived) {
 		h, s, own := pr.Coop.History(), pr.State, pr.Own()
 		from, to := pr.Arrived[0], min(pr.Arrived[1], h.Len())
 		if to-from > maxArrived || from == to {
 			return out
 		}
 		readable := map[record.ID]bool{}
-		for _, m := range own.Messages(record.ID{}) {
+		for _, m := range messages.Messages(own, record.ID{}) {
 			readable[m.ID] = true
 		}
 		for ref := history.Ref(from); int(ref) < to; ref++ {

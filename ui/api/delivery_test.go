@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -15,8 +15,8 @@ func TestPaymentSaysWhereItIs(t *testing.T) {
 	bo, chi := others[0], others[1]
 	becomes := func(h *nodetest.House, id string, want api.Delivery) {
 		t.Helper()
-		h.Await(want.State, func(*desk.View) bool {
-			return want == nodetest.Ask(h, func(v *desk.View) api.Delivery {
+		h.Await(want.State, func(*view.View) bool {
+			return want == nodetest.Ask(h, func(v *view.View) api.Delivery {
 				p, _ := api.PaymentRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id})
 				return p.Delivery
 			})
@@ -24,7 +24,7 @@ func TestPaymentSaysWhereItIs(t *testing.T) {
 	}
 	street.Part(ana)
 	street.Part(bo)
-	hers, his := ana.Does(wish.Pay{Who: "Bo", Amount: "1"}).String(), bo.Does(wish.Pay{Who: "Ana", Amount: "1"}).String()
+	hers, his := ana.Does(payments.Pay{Who: "Bo", Amount: "1"}).String(), bo.Does(payments.Pay{Who: "Ana", Amount: "1"}).String()
 	becomes(ana, hers, api.Delivery{State: "unsent"}) // although she has confirmed it
 	becomes(bo, his, api.Delivery{State: "unsent", Pending: true})
 	street.Meet(bo, chi)

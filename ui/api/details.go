@@ -8,15 +8,15 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/sealed"
-	"coop/node/desk"
 	"coop/node/format/sheet"
+	"coop/node/service/people"
 )
 
 type (
 	// PersonDetails holds one person's private details, for the membership admins.
 	PersonDetails struct {
 		Who Who `json:"who"`
-		desk.PrivateDetails
+		people.PrivateDetails
 		Unreadable *Localized `json:"unreadable,omitempty"` // why this device cannot show them
 		By         *Who       `json:"by,omitempty"`         // who saved them; absent if there are none
 		Saved      *time.Time `json:"saved,omitempty"`
@@ -51,7 +51,7 @@ func getPrivateDetails(pr *Presenter, q WhoRequest) (out PersonDetailsResponse, 
 	if err != nil {
 		return out, err
 	}
-	if !pr.ReadsDetailsOf(person.ID) {
+	if !people.ReadsDetailsOf(pr.View, person.ID) {
 		return out, reason.New("details/not-reader", person.ID)
 	}
 	var readers []record.ID
@@ -59,12 +59,13 @@ func getPrivateDetails(pr *Presenter, q WhoRequest) (out PersonDetailsResponse, 
 		readers = append(readers, pr.State.RoleHolders(role)...)
 	}
 	return PersonDetailsResponse{
-		describePrivateDetails(pr, person.ID), pr.whosByName(record.SortIDs(readers)), pr.localize(pr.SoleAdmin()),
+		describePrivateDetails(pr, person.ID), pr.whosByName(record.SortIDs(readers)),
+		pr.localize(people.SoleAdmin(pr.View)),
 	}, nil
 }
 
 func describePrivateDetails(pr *Presenter, person record.ID) PersonDetails {
-	details, err := pr.PrivateDetailsOf(person)
+	details, err := people.PrivateDetailsOf(pr.View, person)
 	out := PersonDetails{Who: pr.who(person), PrivateDetails: details}
 	if err != nil {
 		out.Unreadable = pr.localize(reason.Of(err))
@@ -79,9 +80,11 @@ func describePrivateDetails(pr *Presenter, person record.ID) PersonDetails {
 
 func getPrivateRegister(pr *Presenter, q PrivateRegisterRequest) (PrivateRegisterResponse, error) {
 	register, err := getRegister(pr, RegisterRequest{Page: q.Page})
-	out := PrivateRegisterResponse{People: []PrivateEntry{}, Warning: pr.localize(pr.SoleAdmin()), Next: register.Next}
+	out := PrivateRegisterResponse{
+		People: []PrivateEntry{}, Warning: pr.localize(people.SoleAdmin(pr.View)), Next: register.Next,
+	}
 	for _, entry := range register.People {
-		if pr.ReadsDetailsOf(entry.ID) {
+		if people.ReadsDetailsOf(pr.View, entry.ID) {
 			out.People = append(out.People, PrivateEntry{entry, describePrivateDetails(pr, entry.ID)})
 		}
 	}

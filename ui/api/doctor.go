@@ -7,7 +7,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -79,9 +81,9 @@ func (s *Server) doctorProgress(context.Context, Nothing) (out DoctorProgressRes
 }
 
 // checkInView adapts a check that needs only the node's read view.
-func checkInView(look func(*desk.View) (string, *reason.Reason)) checkFunc {
+func checkInView(look func(*view.View) (string, *reason.Reason)) checkFunc {
 	return func(s *Server, ctx context.Context) (state string, says *reason.Reason) {
-		if err := s.node.Read(ctx, func(v *desk.View) { state, says = look(v) }); err != nil {
+		if err := s.node.Read(ctx, func(v *view.View) { state, says = look(v) }); err != nil {
 			return CheckUnknown, reason.Of(err)
 		}
 		return state, says
@@ -110,7 +112,7 @@ func (s *Server) checkStore(ctx context.Context) (string, *reason.Reason) {
 	if err != nil {
 		return CheckUnknown, reason.Of(err)
 	}
-	return checkInView(func(v *desk.View) (string, *reason.Reason) {
+	return checkInView(func(v *view.View) (string, *reason.Reason) {
 		if v.Damage != nil {
 			return CheckIll, v.Damage
 		}
@@ -120,23 +122,23 @@ func (s *Server) checkStore(ctx context.Context) (string, *reason.Reason) {
 
 // checkSigning reports anything that keeps this device from signing or its records from being committed, and any bug
 // that the node has survived.
-func checkSigning(v *desk.View) (string, *reason.Reason) {
+func checkSigning(v *view.View) (string, *reason.Reason) {
 	switch {
 	case v.Broken != nil:
 		return CheckIll, v.Broken
 	case v.State == nil || !v.Known:
 		return CheckUnknown, reason.Of(v.NotIn)
 	}
-	switch v.Tasks(); { // building them reveals a bug in one of their sources
+	switch service.Tasks(v); { // building them reveals a bug in one of their sources
 	case len(v.Bugs) > 0:
 		return CheckIll, v.Bugs[0]
-	case v.Advice() != nil:
-		return CheckIll, v.Advice()
+	case tellers.Advice(v) != nil:
+		return CheckIll, tellers.Advice(v)
 	}
 	return CheckWell, reason.New("doctor/signs")
 }
 
-func checkPeers(v *desk.View) (string, *reason.Reason) {
+func checkPeers(v *view.View) (string, *reason.Reason) {
 	live := 0
 	for _, p := range v.Peers {
 		if p.Live {
@@ -157,7 +159,7 @@ func checkPeers(v *desk.View) (string, *reason.Reason) {
 }
 
 // checkLinks reports slow connections. It also reports unfinished ones, unless [checkPeers] has for want of others.
-func checkLinks(v *desk.View) (string, *reason.Reason) {
+func checkLinks(v *view.View) (string, *reason.Reason) {
 	var slow []record.Key
 	var longest time.Duration
 	links, connected := linksOf(v), false
@@ -177,7 +179,7 @@ func checkLinks(v *desk.View) (string, *reason.Reason) {
 }
 
 // checkBacklog reports the progress of the transfer that has the most records left.
-func checkBacklog(v *desk.View) (string, *reason.Reason) {
+func checkBacklog(v *view.View) (string, *reason.Reason) {
 	var from replica.Peer
 	for _, p := range v.Peers {
 		if p.Live && p.Left > from.Left {
@@ -195,7 +197,7 @@ const maxClockSkew = 5 * time.Minute
 
 // checkClock also reports a single peer whose clock differs, although one peer does not make the node distrust its own
 // clock.
-func checkClock(v *desk.View) (string, *reason.Reason) {
+func checkClock(v *view.View) (string, *reason.Reason) {
 	if v.Clock != nil {
 		return CheckIll, v.Clock
 	}

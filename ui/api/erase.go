@@ -4,8 +4,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // ErasureResponse describes a listing, a comment or an attachment that is or could be erased.
@@ -27,7 +28,7 @@ type ErasureResponse struct {
 }
 
 func getErasure(pr *Presenter, q IDRequest) (out ErasureResponse, err error) {
-	if out.ID, err = desk.FindErasable(pr.State, q.ID); reason.Is(err, "erase/gone") {
+	if out.ID, err = view.FindErasable(pr.State, q.ID); reason.Is(err, "erase/gone") {
 		out.ID, err = pr.FindRecord(q.ID)
 	}
 	if err != nil {
@@ -56,10 +57,10 @@ func getErasure(pr *Presenter, q IDRequest) (out ErasureResponse, err error) {
 	}
 	out.Stays = []*Localized{pr.localize(reason.New("stays/header")), pr.localize(reason.New("stays/answers")),
 		pr.localize(reason.New("stays/away")), pr.localize(reason.New("stays/copies"))}
-	if facts.DealsKeepTitle(pr.View, out.ID) {
+	if market.DealsKeepTitle(pr.View, out.ID) {
 		out.Stays = append(out.Stays, pr.localize(reason.New("stays/deals")))
 	}
-	if out.SharedWith = desk.SharingFiles(pr.State, out.ID); len(out.SharedWith) > 0 {
+	if out.SharedWith = payments.SharingFiles(pr.State, out.ID); len(out.SharedWith) > 0 {
 		out.Stays = append(out.Stays, pr.localize(reason.New("attachment/stays-shared")))
 	}
 	return out, nil

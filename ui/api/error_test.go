@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/wire"
 	"coop/ui/words"
 )
@@ -18,7 +18,7 @@ import (
 func TestAnyPeerRejectionIsShownSafely(t *testing.T) {
 	tier.Long(t)
 	tier.Race(t)
-	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(v *desk.View) words.Speaker {
+	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(v *view.View) words.Speaker {
 		return NewPresenter(v, defaultSpeaker).speaker
 	})
 	shown := func(r reason.Reason) {

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/document"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 type (
@@ -24,7 +24,7 @@ const ledgerDocument = "ledger"
 func (s *Server) document(ctx context.Context, q IDRequest) (out DocumentResponse, err error) {
 	var steps document.Steps
 	var page document.Page
-	err = s.readKnown(ctx, func(v *desk.View) (err error) {
+	err = s.readKnown(ctx, func(v *view.View) (err error) {
 		if q.ID == ledgerDocument {
 			page = v.State.Page()
 		} else {
@@ -45,9 +45,9 @@ func (s *Server) document(ctx context.Context, q IDRequest) (out DocumentRespons
 	return out, err
 }
 
-func stepsOf(v *desk.View, typed string) (steps document.Steps, err error) {
+func stepsOf(v *view.View, typed string) (steps document.Steps, err error) {
 	var id record.ID
-	if id, err = desk.FindDocument(v.State, typed); err == nil {
+	if id, err = view.FindDocument(v.State, typed); err == nil {
 		steps, err = v.Coop.Library().Steps(id)
 	}
 	return steps, err

@@ -12,21 +12,23 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
 // flood is a command that creates many documents at once.
 type flood []document.Create
 
-func (f flood) Records(*wish.Author) (all []wish.Unsigned, _ error) {
+func (f flood) Records(*command.Author) (all []command.Unsigned, _ error) {
 	for _, c := range f {
 		kind := document.KindCreate
 		if c.Schema == proposal.TextSchemaName {
 			kind = document.KindCreateText
 		}
-		all = append(all, wish.Unsigned{Kind: kind, Body: c.Encode()})
+		all = append(all, command.Unsigned{Kind: kind, Body: c.Encode()})
 	}
 	return all, nil
 }
@@ -35,8 +37,8 @@ func (f flood) Records(*wish.Author) (all []wish.Unsigned, _ error) {
 func TestCommentFloodBuriesNobody(t *testing.T) {
 	ana, bo := startPair(t)
 	kind, title := "offer", "Bread"
-	id := ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
-	ana.do(t, wish.Comment{About: id, Text: "still warm"})
+	id := ana.do(t, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
+	ana.do(t, market.Comment{About: id, Text: "still warm"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	about, _ := record.ParseID(id)
 	var spam flood
@@ -153,9 +155,9 @@ func TestDraftsArePagedWithoutTexts(t *testing.T) {
 // draft listed and usable.
 func TestDraftOutlastsWithdrawnProposal(t *testing.T) {
 	ana, bo := startPair(t)
-	draft := ana.do(t, wish.DraftProposal{Title: "House rules", Text: "We sweep."})
+	draft := ana.do(t, decide.DraftProposal{Title: "House rules", Text: "We sweep."})
 	nodetest.AwaitSame(ana.House, bo.House)
-	bo.do(t, wish.WithdrawProposal{Proposal: bo.do(t, wish.OpenProposal{Draft: draft})})
+	bo.do(t, decide.WithdrawProposal{Proposal: bo.do(t, decide.OpenProposal{Draft: draft})})
 	all, one := ask(t, bo, api.DraftsRoute, api.DraftsRequest{}).Drafts, ask(t, bo, api.DraftRoute, api.IDRequest{ID: draft})
 	if len(all) != 1 || one.Proposal != nil {
 		t.Errorf("drafts: %+v; it was proposed as %+v", all, one.Proposal)
@@ -167,21 +169,21 @@ func TestDraftOutlastsWithdrawnProposal(t *testing.T) {
 func TestNobodyBuriesOthers(t *testing.T) {
 	ana, bo := startPair(t)
 	for i := range 11 {
-		bo.do(t, wish.OpenProposal{Title: fmt.Sprint("Bo's ", i)})
-		bo.do(t, wish.Request{Who: "Ana", Amount: "1"})
+		bo.do(t, decide.OpenProposal{Title: fmt.Sprint("Bo's ", i)})
+		bo.do(t, payments.Request{Who: "Ana", Amount: "1"})
 	}
 	bo.Sleep(48 * time.Hour)
-	late := bo.do(t, wish.OpenProposal{Title: "Ahead"})
+	late := bo.do(t, decide.OpenProposal{Title: "Ahead"})
 	kind, title := "offer", "Ahead"
-	bo.do(t, wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
+	bo.do(t, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
 	nodetest.AwaitSame(ana.House, bo.House)
-	mine := ana.do(t, wish.OpenProposal{Title: "Ana's"})
+	mine := ana.do(t, decide.OpenProposal{Title: "Ana's"})
 	title = "Bread"
-	ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
+	ana.do(t, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
 
 	s := ask(t, ana, api.StatusRoute, api.StatusRequest{})
-	if len(s.TasksOf(desk.TaskVote)) < 2 || s.TasksOf(desk.TaskVote)[1].Proposal.ID.String() != mine || s.MoreTasks["vote"] != 3 || s.MoreTasks["confirm"] != 1 {
-		t.Errorf("to vote on: %+v, and %+v", s.TasksOf(desk.TaskVote), s.MoreTasks)
+	if len(s.TasksOf(decide.TaskVote)) < 2 || s.TasksOf(decide.TaskVote)[1].Proposal.ID.String() != mine || s.MoreTasks["vote"] != 3 || s.MoreTasks["confirm"] != 1 {
+		t.Errorf("to vote on: %+v, and %+v", s.TasksOf(decide.TaskVote), s.MoreTasks)
 	}
 	if l := ask(t, ana, api.ListingsRoute, api.ListingsRequest{Sort: api.SortNewest}).Listings; l[0].Title != "Bread" {
 		t.Errorf("the newest listing is %s", l[0].Title)

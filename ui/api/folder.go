@@ -8,7 +8,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/peers"
+	"coop/node/view"
 )
 
 // SharedFolder syncs a node through a shared folder.
@@ -89,7 +90,7 @@ type Trip struct {
 }
 
 func (pr *Presenter) nextTrip() *Trip {
-	trip, ok := pr.NextTrip()
+	trip, ok := peers.NextTrip(pr.View)
 	if !ok {
 		return nil
 	}
@@ -109,7 +110,7 @@ func (pr *Presenter) SharedFolder() FolderResponse {
 		out.State = FolderAbsent
 	case f.Failure != nil:
 		out.State = FolderFailed
-	case pr.FolderWaits():
+	case peers.FolderWaits(pr.View):
 		out.State = FolderWriting
 	default:
 		out.State = FolderWritten
@@ -135,7 +136,7 @@ func (pr *Presenter) SharedFolder() FolderResponse {
 
 // folderWarning names the first device whose changes do not arrive, or says that photos do not leave. Stray files and
 // copies are no reason for a warning.
-func folderWarning(f desk.Folder) *reason.Reason {
+func folderWarning(f view.Folder) *reason.Reason {
 	for _, file := range f.Files {
 		if file.Lasting && file.Device != (record.Key{}) {
 			return reason.New("letterbox/unusable", file.Device, file.Problem)
@@ -151,7 +152,7 @@ func (s *Server) folder(ctx context.Context, _ Nothing) (out FolderResponse, err
 	if s.process.SharedFolder == nil {
 		return FolderResponse{Problem: localizeReason(s.plainSpeaker, reason.New("node/no-network"))}, nil
 	}
-	err = s.node.Read(ctx, func(v *desk.View) { out = s.presenterOf(v).SharedFolder() })
+	err = s.node.Read(ctx, func(v *view.View) { out = s.presenterOf(v).SharedFolder() })
 	return out, err
 }
 
@@ -176,7 +177,7 @@ func (s *Server) checkFolder(ctx context.Context) (string, *reason.Reason) {
 	return checkInView(checkFolderFiles)(s, ctx)
 }
 
-func checkFolderFiles(v *desk.View) (string, *reason.Reason) {
+func checkFolderFiles(v *view.View) (string, *reason.Reason) {
 	if warning := folderWarning(v.Folder); warning != nil {
 		return CheckUnknown, warning
 	}

@@ -3,22 +3,23 @@ package api
 import (
 	"slices"
 
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
 	"coop/ui/words"
 )
 
 type (
-	// EffectKind is a [wish.EffectKind] in the view's language.
+	// EffectKind is a [command.EffectKind] in the view's language.
 	EffectKind struct {
 		Kind  string
 		Group *Localized // nil if menus leave the kind out
 		Title *Localized
 	}
 
-	// FormField is a [wish.FormField] in the view's language.
+	// FormField is a [command.FormField] in the view's language.
 	FormField struct {
 		Name     string
-		Input    wish.Input
+		Input    command.Input
 		Optional bool
 		Intro    *Localized
 		Label    *Localized
@@ -26,7 +27,7 @@ type (
 		Choices  []FormChoice
 	}
 
-	// FormChoice is a [wish.Choice] in the view's language.
+	// FormChoice is a [command.Choice] in the view's language.
 	FormChoice struct {
 		Value    string
 		Name     string // as a user wrote it
@@ -39,7 +40,7 @@ type (
 
 // EffectKinds lists the kinds of effects that a proposal can have.
 func (pr *Presenter) EffectKinds() (kinds []EffectKind) {
-	for _, k := range wish.AllEffects.Kinds() {
+	for _, k := range service.AllEffects.Kinds() {
 		kinds = append(kinds, EffectKind{Kind: k.Kind, Group: pr.localize(k.Group), Title: pr.localize(k.Title)})
 	}
 	return kinds
@@ -47,8 +48,8 @@ func (pr *Presenter) EffectKinds() (kinds []EffectKind) {
 
 // EffectForm returns [wish.EffectForm] in the view's language, with named choices
 // in alphabetical order.
-func (pr *Presenter) EffectForm(kind string, preset wish.Values) (form []FormField) {
-	fields, _ := wish.AllEffects.Form(pr.View, kind, preset)
+func (pr *Presenter) EffectForm(kind string, preset command.Values) (form []FormField) {
+	fields, _ := service.AllEffects.Form(pr.View, kind, preset)
 	byName := words.Order()
 	for _, f := range fields {
 		out := FormField{

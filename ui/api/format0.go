@@ -11,8 +11,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service"
 	"coop/node/store/format0"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -31,7 +32,7 @@ func examineFormat0(file []byte, speaker words.Speaker) (subject string, v forma
 	}
 	s := *v.old.State
 	s.Acts, s.Pending = *s.Committed, nil
-	v.Presenter, v.comments = NewPresenter(&desk.View{Subjects: desk.Subjects, Coop: coop.New(nil), State: &s},
+	v.Presenter, v.comments = NewPresenter(&view.View{Subjects: service.Subjects, Coop: coop.New(nil), State: &s},
 		speaker),
 		map[record.ID][]Comment{}
 	ordered := slices.SortedFunc(slices.Values(v.old.Records), func(a, b *record.Record) int {
@@ -62,7 +63,7 @@ func (v format0View) audit(about string) (Audited, error) {
 	case !decision:
 		return Audited{}, reason.New("evidence/of-what", about)
 	}
-	p, err := desk.FindProposal(v.State, id)
+	p, err := view.FindProposal(v.State, id)
 	if err != nil {
 		return Audited{}, reason.New("evidence/no-decision")
 	}

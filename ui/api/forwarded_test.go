@@ -8,15 +8,15 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
 // forwardRequest forwards a join request, as any member's program can.
 type forwardRequest struct{ member.JoinRequest }
 
-func (cmd forwardRequest) Records(*wish.Author) ([]wish.Unsigned, error) {
-	return []wish.Unsigned{{Kind: member.KindIntroduce, Body: cmd.Encode()}}, nil
+func (cmd forwardRequest) Records(*command.Author) ([]command.Unsigned, error) {
+	return []command.Unsigned{{Kind: member.KindIntroduce, Body: cmd.Encode()}}, nil
 }
 
 // TestOneForwarderHidesNoOtherRequests checks that many requests forwarded by one member do not hide those of another.

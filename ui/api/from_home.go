@@ -7,10 +7,11 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/sync/fromhome/phoneaddr"
 	"coop/sync/fromhome/reach"
-	"coop/ui/api/internal/facts"
 )
 
 // The routes for syncing from home.
@@ -63,9 +64,9 @@ func getFromHome(pr *Presenter, _ Nothing) (FromHomeResponse, error) {
 		On: s.On, State: string(s.State), Port: string(s.Port), Devices: []DevicePath{},
 		RelayedToday: s.RelayedToday, DHTBytes: s.DHTBytes,
 	}
-	health, says := facts.FromHome(s)
+	health, says := computer.FromHome(s)
 	out.Sync = pr.check("from-home", health, says)
-	health, says = facts.Router(s)
+	health, says = computer.Router(s)
 	out.Router = pr.check("router", health, says)
 	if state, says := checkPhones(pr.View); says != nil {
 		out.Phones = &Check{"phones", state, pr.localize(says)}
@@ -78,14 +79,16 @@ func getFromHome(pr *Presenter, _ Nothing) (FromHomeResponse, error) {
 
 // RelayCheck says whether this computer has been reached. It applies only if the computer is set to be a relay.
 func (pr *Presenter) RelayCheck() *Check {
-	health, says := facts.Relay(pr.FromHome(), pr.Addrs())
+	health, says := computer.Relay(pr.FromHome(), pr.Addrs())
 	return pr.check("relay", health, says)
 }
 
-var checkStates = map[facts.Health]string{facts.Well: CheckWell, facts.Ill: CheckIll, facts.Unknown: CheckUnknown}
+var checkStates = map[computer.Health]string{
+	computer.Well: CheckWell, computer.Ill: CheckIll, computer.Unknown: CheckUnknown,
+}
 
 // check returns nil if there is nothing to say.
-func (pr *Presenter) check(name string, health facts.Health, says *reason.Reason) *Check {
+func (pr *Presenter) check(name string, health computer.Health, says *reason.Reason) *Check {
 	if says == nil {
 		return nil
 	}
@@ -98,14 +101,14 @@ func (pr *Presenter) InvitationFromAfar(i member.Invite) *Check {
 	s := pr.FromHome()
 	switch {
 	case phoneaddr.In(i) != "":
-		return pr.check("invitation", facts.Unknown, reason.New("afar/invite-has-address"))
+		return pr.check("invitation", computer.Unknown, reason.New("afar/invite-has-address"))
 	case s.State == reach.Phone:
 		return nil
 	case !s.On && len(pr.Addrs()) == 0:
 		return nil // the node is not running, which is said elsewhere
 	}
-	health, says := facts.Inviting(s, pr.FromAfar(i))
-	if health == facts.Ill && pr.namesReachedComputer(s, i) {
+	health, says := computer.Inviting(s, pr.FromAfar(i))
+	if health == computer.Ill && pr.namesReachedComputer(s, i) {
 		return nil
 	}
 	return pr.check("invitation", health, says)
@@ -129,25 +132,25 @@ func (pr *Presenter) joining() *Localized {
 	if pr.Joined || len(pr.Peers) > 0 || pr.ShutOut != nil || pr.FromHome == nil {
 		return nil
 	}
-	return pr.localize(facts.Joining(pr.FromHome()))
+	return pr.localize(computer.Joining(pr.FromHome()))
 }
 
 // checkFromHome mentions that the switch is off only if this computer is alone.
-func checkFromHome(v *desk.View) (string, *reason.Reason) {
+func checkFromHome(v *view.View) (string, *reason.Reason) {
 	s := v.FromHome()
-	if why := facts.Joining(s); why != nil && len(v.Peers) == 0 {
+	if why := computer.Joining(s); why != nil && len(v.Peers) == 0 {
 		return CheckUnknown, why
 	}
-	hasOthers := v.State != nil && v.Known && !v.Solitary()
+	hasOthers := v.State != nil && v.Known && !peers.Solitary(v)
 	if !s.On && (!hasOthers || len(v.Peers) > 0 || len(v.Addrs()) == 0) {
 		return CheckUnknown, nil
 	}
-	health, says := facts.FromHome(s)
+	health, says := computer.FromHome(s)
 	return checkStates[health], says
 }
 
-func checkRouter(v *desk.View) (string, *reason.Reason) {
-	health, says := facts.Router(v.FromHome())
+func checkRouter(v *view.View) (string, *reason.Reason) {
+	health, says := computer.Router(v.FromHome())
 	return checkStates[health], says
 }
 
@@ -155,8 +158,8 @@ func (s *Server) checkRelay(ctx context.Context) (string, *reason.Reason) {
 	if s.process.Relaying == nil || !s.process.Relaying() {
 		return CheckUnknown, nil
 	}
-	return checkInView(func(v *desk.View) (string, *reason.Reason) {
-		health, says := facts.Relay(v.FromHome(), v.Addrs())
+	return checkInView(func(v *view.View) (string, *reason.Reason) {
+		health, says := computer.Relay(v.FromHome(), v.Addrs())
 		return checkStates[health], says
 	})(s, ctx)
 }

@@ -5,14 +5,14 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/view"
 	"coop/sync/fromhome/phoneaddr"
 	"coop/sync/fromhome/reach"
-	"coop/ui/api/internal/facts"
 )
 
 // needsOpenPort reports whether a co-op has the phone app, and no always-on node through which phones would sync.
-func needsOpenPort(v *desk.View) bool {
+func needsOpenPort(v *view.View) bool {
 	if v.State == nil {
 		return false
 	}
@@ -21,12 +21,12 @@ func needsOpenPort(v *desk.View) bool {
 }
 
 // checkPhones says whether phones can sync from home, if that matters in this co-op.
-func checkPhones(v *desk.View) (string, *reason.Reason) {
+func checkPhones(v *view.View) (string, *reason.Reason) {
 	s := v.FromHome()
 	if s.State == reach.Phone || !needsOpenPort(v) {
 		return CheckUnknown, nil
 	}
-	health, says := facts.Phones(s)
+	health, says := computer.Phones(s)
 	return checkStates[health], says
 }
 
@@ -41,7 +41,7 @@ func (pr *Presenter) InvitationForPhones(i member.Invite) *Check {
 	if general := pr.InvitationFromAfar(i); s.Phones.Addr == "" && (general == nil || general.State == CheckIll) {
 		return nil
 	}
-	health, says := facts.InvitingPhone(s)
+	health, says := computer.InvitingPhone(s)
 	return pr.check("phones", health, says)
 }
 
@@ -69,7 +69,7 @@ func (s *Server) phoneAddrFor(ctx context.Context, q InviteRequest) (addr string
 	if !q.WithAddress {
 		return "", nil
 	}
-	if failed := s.node.Read(ctx, func(v *desk.View) { addr, err = s.presenterOf(v).PhoneAddr() }); failed != nil {
+	if failed := s.node.Read(ctx, func(v *view.View) { addr, err = s.presenterOf(v).PhoneAddr() }); failed != nil {
 		return "", failed
 	}
 	return addr, err

@@ -6,47 +6,47 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/node/service/computer"
 	"coop/sync/fromhome/reach"
-	"coop/ui/api/internal/facts"
 )
 
 func TestFromHomeGivesTheStepThatHelps(t *testing.T) {
 	peer := func(way reach.Way) []reach.Peer { return []reach.Peer{{Way: way}} }
 	for name, c := range map[string]struct {
 		status     reach.Status
-		health     facts.Health
+		health     computer.Health
 		code, step string
 	}{
-		"alone":            {reach.Status{Peers: peer(reach.NoNote)}, facts.Unknown, "afar/nobody", ""},
-		"in the same room": {reach.Status{Peers: peer(reach.Nearby)}, facts.Unknown, "afar/nobody", ""},
-		"connected":        {reach.Status{Peers: peer(reach.Direct)}, facts.Well, "afar/connected", ""},
+		"alone":            {reach.Status{Peers: peer(reach.NoNote)}, computer.Unknown, "afar/nobody", ""},
+		"in the same room": {reach.Status{Peers: peer(reach.Nearby)}, computer.Unknown, "afar/nobody", ""},
+		"connected":        {reach.Status{Peers: peer(reach.Direct)}, computer.Well, "afar/connected", ""},
 		"relayed": {
-			reach.Status{ChangesPorts: true, Peers: peer(reach.Relayed)}, facts.Well, "afar/connected", "",
+			reach.Status{ChangesPorts: true, Peers: peer(reach.Relayed)}, computer.Well, "afar/connected", "",
 		},
 		"symmetric, away": {
 			reach.Status{ChangesPorts: true, Port: reach.PortAway},
-			facts.Unknown, "afar/strict-router", "afar/step-call-home",
+			computer.Unknown, "afar/strict-router", "afar/step-call-home",
 		},
 		"symmetric, no UPnP": {
 			reach.Status{ChangesPorts: true, Port: reach.PortRefused},
-			facts.Unknown, "afar/strict-router", "afar/step-upnp",
+			computer.Unknown, "afar/strict-router", "afar/step-upnp",
 		},
 		"behind the provider's NAT": {
 			reach.Status{Port: reach.PortShared, Peers: peer(reach.PortsVary)},
-			facts.Unknown, "afar/blocked", "afar/step-others",
+			computer.Unknown, "afar/blocked", "afar/step-others",
 		},
 		"connected, and another computer is off": {
 			reach.Status{Peers: []reach.Peer{{Way: reach.Direct}, {Way: reach.PortsVary}}},
-			facts.Well, "afar/connected", "",
+			computer.Well, "afar/connected", "",
 		},
-		"no answer": {reach.Status{Peers: peer(reach.Unanswered)}, facts.Unknown, "afar/no-answer", ""},
+		"no answer": {reach.Status{Peers: peer(reach.Unanswered)}, computer.Unknown, "afar/no-answer", ""},
 		"behind one router": {
 			reach.Status{Peers: []reach.Peer{{Way: reach.Unanswered, SameAddress: true}}},
-			facts.Unknown, "afar/same-address", "",
+			computer.Unknown, "afar/same-address", "",
 		},
 	} {
 		c.status.State = reach.Listed
-		health, says := facts.FromHome(c.status)
+		health, says := computer.FromHome(c.status)
 		if health != c.health || says.Code != c.code || !strings.Contains(says.Error(), c.step) {
 			t.Errorf("%s: got %v, with the health %d", name, says, health)
 		}
@@ -57,14 +57,14 @@ func TestOnlyAReachedComputerIsCalledReachable(t *testing.T) {
 	for _, port := range []reach.Port{reach.PortOpened, reach.PortNotNeeded} {
 		for _, reached := range []time.Time{{}, time.Unix(1, 0)} {
 			s := reach.Status{State: reach.Listed, Port: port, ReachedNearby: time.Unix(1, 0), ReachedFromAfar: reached}
-			wantWell := func(health facts.Health, says *reason.Reason) {
-				if (health == facts.Well) == reached.IsZero() {
+			wantWell := func(health computer.Health, says *reason.Reason) {
+				if (health == computer.Well) == reached.IsZero() {
 					t.Errorf("port %s, reached at %v: got %v, with the health %d", port, reached, says, health)
 				}
 			}
-			wantWell(facts.Router(s))
-			wantWell(facts.Relay(s, []string{"/ip4/192.168.1.5/tcp/4001"}))
-			wantWell(facts.Relay(s, []string{"/dns/coop.test/tcp/4001"}))
+			wantWell(computer.Router(s))
+			wantWell(computer.Relay(s, []string{"/ip4/192.168.1.5/tcp/4001"}))
+			wantWell(computer.Relay(s, []string{"/dns/coop.test/tcp/4001"}))
 		}
 	}
 }

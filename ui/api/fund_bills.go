@@ -10,9 +10,8 @@ import (
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/fund"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/books"
+	"coop/node/service/payments"
 )
 
 type (
@@ -100,7 +99,7 @@ type (
 )
 
 func listBills(pr *Presenter, q Page) (BillsResponse, error) {
-	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllBills(), desk.FindBill,
+	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllBills(), payments.FindBill,
 		func(b fund.Bill) (int64, record.ID) { return b.Rank, b.ID },
 		func(b fund.Bill) Bill { return billTotals(pr, b, billRequests(pr, b)) })
 	return BillsResponse{Bills: rows, Next: next}, err
@@ -110,7 +109,7 @@ func billRequests(pr *Presenter, b fund.Bill) (all []ledger.Payment) {
 	for _, id := range b.Requests {
 		p, _ := pr.State.Ledger.Payments.Get(id)
 		if p.Status == ledger.StatusDeclined { // a decision pays for someone who has left
-			if paid, _ := pr.State.Ledger.Payments.Get(facts.CorrectionOf(pr.View, p)); paid.Amount == p.Amount {
+			if paid, _ := pr.State.Ledger.Payments.Get(books.CorrectionOf(pr.View, p)); paid.Amount == p.Amount {
 				p.Status = ledger.StatusAccepted
 			}
 		}
@@ -120,7 +119,7 @@ func billRequests(pr *Presenter, b fund.Bill) (all []ledger.Payment) {
 }
 
 func getBill(pr *Presenter, q IDRequest) (Bill, error) {
-	b, err := desk.FindBill(pr.State, q.ID)
+	b, err := payments.FindBill(pr.State, q.ID)
 	if err != nil {
 		return Bill{}, err
 	}
@@ -140,7 +139,7 @@ func (pr *Presenter) fillBillBooking(out *Bill, day bank.Day, code category.Code
 	}
 }
 
-func previewBill(pr *Presenter, cmd wish.SendBill) (Bill, error) {
+func previewBill(pr *Presenter, cmd payments.SendBill) (Bill, error) {
 	b, err := cmd.Body(pr.View)
 	if err != nil {
 		return Bill{}, err
@@ -155,7 +154,7 @@ func previewBill(pr *Presenter, cmd wish.SendBill) (Bill, error) {
 	out := billWithLines(pr, bill, requests)
 	pr.fillBillBooking(&out, bank.Day(b.Day), b.Category)
 	out.Warnings = pr.tableWarnings(cmd)
-	if doubt := pr.DayWarning(bank.Day(b.Day)); b.Day != 0 && doubt != nil {
+	if doubt := payments.DayWarning(pr.View, bank.Day(b.Day)); b.Day != 0 && doubt != nil {
 		out.Warnings = append(out.Warnings, pr.localize(doubt))
 	}
 	return out, nil
@@ -195,21 +194,21 @@ func billWithLines(pr *Presenter, b fund.Bill, requests []ledger.Payment) Bill {
 
 func listJournalEntries(pr *Presenter, q Page) (JournalEntriesResponse, error) {
 	signers := bank.SignersOf(pr.State.People)
-	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllJournals(), desk.FindJournal,
+	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllJournals(), payments.FindJournal,
 		func(j fund.Journal) (int64, record.ID) { return j.Rank, j.ID },
 		func(j fund.Journal) JournalEntry { return describeJournalEntry(pr, j, signers) })
 	return JournalEntriesResponse{Entries: rows, Next: next}, err
 }
 
 func getJournalEntry(pr *Presenter, q IDRequest) (JournalEntry, error) {
-	j, err := desk.FindJournal(pr.State, q.ID)
+	j, err := payments.FindJournal(pr.State, q.ID)
 	if err != nil {
 		return JournalEntry{}, err
 	}
 	return describeJournalEntry(pr, j, bank.SignersOf(pr.State.People)), nil
 }
 
-func previewJournalEntry(pr *Presenter, cmd wish.ProposeJournal) (JournalEntry, error) {
+func previewJournalEntry(pr *Presenter, cmd payments.ProposeJournal) (JournalEntry, error) {
 	env, signers := pr.State.FundsEnv(), bank.SignersOf(pr.State.People)
 	b, err := cmd.Body(pr.View)
 	if err != nil {
@@ -253,7 +252,7 @@ func describeJournalEntry(pr *Presenter, j fund.Journal, signers bank.Signers) J
 	case fund.Open:
 		payers, lacksSigners := env.Awaited(signers, j)
 		out.Awaited, out.LacksSigners = pr.whos(payers), lacksSigners
-		out.MayAccept = pr.AsksToAccept(signers, j) ||
+		out.MayAccept = payments.AsksToAccept(pr.View, signers, j) ||
 			(lacksSigners && signers.For(j.Payees()...).May(me) && !slices.Contains(j.Accepted, me))
 		out.MayDecline = j.By == me || env.MayAccept(signers, j, me)
 	case fund.Declined, fund.Cancelled:

@@ -10,7 +10,9 @@ import (
 	"coop/crdt/rules/fund"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/debts"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 type (
@@ -124,7 +126,7 @@ func claimedByAccount(pr *Presenter) map[ledger.AccountKey]int64 {
 }
 
 func getFund(pr *Presenter, q IDRequest) (Fund, error) {
-	id, err := desk.FindFund(pr.State, q.ID)
+	id, err := payments.FindFund(pr.State, q.ID)
 	return describeFund(pr, id, claimedByAccount(pr)), err
 }
 
@@ -147,10 +149,10 @@ func describeFund(pr *Presenter, id record.ID, claimed map[ledger.AccountKey]int
 }
 
 func listExpenses(pr *Presenter, q ExpensesRequest) (out ExpensesResponse, err error) {
-	from, err := desk.FindFund(pr.State, q.Fund)
+	from, err := payments.FindFund(pr.State, q.Fund)
 	var who record.ID
 	if err == nil && q.Who != "" {
-		who, err = desk.FindAccount(pr.State, q.Who)
+		who, err = view.FindAccount(pr.State, q.Who)
 	}
 	if err != nil {
 		return out, err
@@ -164,14 +166,14 @@ func listExpenses(pr *Presenter, q ExpensesRequest) (out ExpensesResponse, err e
 			(q.Who == "" || c.By == who || c.Payee == who)
 	})
 	approvers := pr.State.FundsEnv().Approvers()
-	out.Expenses, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindExpense,
+	out.Expenses, out.Next, err = pageByRank(pr, q.Page, matching, view.FindExpense,
 		func(c fund.Claim) (int64, record.ID) { return c.Rank, c.ID },
 		func(c fund.Claim) ExpenseClaim { return describeExpenseClaim(pr, c, approvers) })
 	return out, err
 }
 
 func getExpense(pr *Presenter, q IDRequest) (ExpenseClaim, error) {
-	c, err := desk.FindExpense(pr.State, q.ID)
+	c, err := view.FindExpense(pr.State, q.ID)
 	if err != nil {
 		return ExpenseClaim{}, err
 	}
@@ -198,7 +200,7 @@ func describeExpenseClaim(pr *Presenter, c fund.Claim, approvers fund.Approvers)
 		booked, _ := pr.State.Bank.Bookings.Get(c.Payment())
 		if out.Reversed = booked.Cancelled(); !out.Reversed {
 			p, _ := pr.State.Ledger.Payments.Get(c.Payment())
-			out.Transfer = pr.settlement(desk.Unpaid{Kind: "claim", ID: c.ID, Party: c.Payee,
+			out.Transfer = pr.settlement(debts.Unpaid{Kind: "claim", ID: c.ID, Party: c.Payee,
 				Day: pr.State.YearEnv().DateOf(p).Day, Unit: c.Unit, Total: -c.Amount}, c.ID)
 		}
 	case fund.Open:
@@ -220,7 +222,7 @@ func describeExpenseClaim(pr *Presenter, c fund.Claim, approvers fund.Approvers)
 
 func fillOpenClaim(pr *Presenter, out *ExpenseClaim, c fund.Claim, approvers fund.Approvers, tally fund.Tally) {
 	env, me := pr.State.FundsEnv(), pr.Me.ID
-	out.Awaits, out.Refused = pr.localize(reason.Of(pr.ClaimAwaits(c, tally))), len(tally.No) > 0
+	out.Awaits, out.Refused = pr.localize(reason.Of(payments.ClaimAwaits(pr.View, c, tally))), len(tally.No) > 0
 	out.Spendable = pr.amount(env.Spendable(c.Account()), c.Unit)
 	out.TreasurersOnly, out.MayCancel = approvers.TreasurersOnly(c), c.By == me
 	if approvers.Check(c, me) != nil {

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/fund"
-	"coop/node/desk"
+	"coop/node/service/payments"
 )
 
 type (
@@ -55,7 +55,7 @@ type (
 )
 
 func listRounds(pr *Presenter, q Page) (RoundsResponse, error) {
-	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllRounds(), desk.FindRound,
+	rows, next, err := pageByRank(pr, q, pr.State.Funds.AllRounds(), payments.FindRound,
 		func(r fund.Round) (int64, record.ID) { return r.Rank, r.ID },
 		func(r fund.Round) BudgetRound { return describeBudgetRound(pr, r) })
 	return RoundsResponse{Rounds: rows, Next: next}, err
@@ -78,7 +78,7 @@ func describeBudgetRound(pr *Presenter, r fund.Round) BudgetRound {
 }
 
 func getRound(pr *Presenter, q IDRequest) (BudgetRound, error) {
-	r, err := desk.FindRound(pr.State, q.ID)
+	r, err := payments.FindRound(pr.State, q.ID)
 	if err != nil {
 		return BudgetRound{}, err
 	}

@@ -1,21 +1,21 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/payments"
 
 // fundCommands lists the commands for expense claims, budget rounds, bills and journal entries.
 var fundCommands = []CommandSpec{
-	declareCommand[wish.ClaimExpense]("claim-expense", "ask the co-op to pay an expense"),
-	declareCommand[wish.ApproveExpense]("approve-expense", "approve someone else's expense claim"),
-	declareCommand[wish.RefuseExpense]("refuse-expense", "refuse an expense claim"),
-	declareCommand[wish.CancelExpense]("cancel-expense", "withdraw one's own expense claim"),
-	declareCommand[wish.ProposeProject]("propose-project", "add a project to a budget round"),
-	declareCommand[wish.PledgeInRound]("pledge", "replace one's pledges in a budget round"),
-	declareCommand[wish.CloseRound]("close-round", "state that a budget round is over, as a teller"),
-	declareCommand[wish.SendBill]("send-bill", "request payments from several people"),
-	declareCommand[wish.CancelBill]("cancel-bill", "cancel the unanswered requests of a bill"),
-	declareCommand[wish.ProposeJournal]("propose-journal", "propose payments that are made together"),
-	declareCommand[wish.AcceptJournal]("accept-journal", "accept a journal entry"),
-	declareCommand[wish.DeclineJournal]("decline-journal", "decline or withdraw a journal entry"),
+	declareCommand[payments.ClaimExpense]("claim-expense", "ask the co-op to pay an expense"),
+	declareCommand[payments.ApproveExpense]("approve-expense", "approve someone else's expense claim"),
+	declareCommand[payments.RefuseExpense]("refuse-expense", "refuse an expense claim"),
+	declareCommand[payments.CancelExpense]("cancel-expense", "withdraw one's own expense claim"),
+	declareCommand[payments.ProposeProject]("propose-project", "add a project to a budget round"),
+	declareCommand[payments.PledgeInRound]("pledge", "replace one's pledges in a budget round"),
+	declareCommand[payments.CloseRound]("close-round", "state that a budget round is over, as a teller"),
+	declareCommand[payments.SendBill]("send-bill", "request payments from several people"),
+	declareCommand[payments.CancelBill]("cancel-bill", "cancel the unanswered requests of a bill"),
+	declareCommand[payments.ProposeJournal]("propose-journal", "propose payments that are made together"),
+	declareCommand[payments.AcceptJournal]("accept-journal", "accept a journal entry"),
+	declareCommand[payments.DeclineJournal]("decline-journal", "decline or withdraw a journal entry"),
 }
 
 // The endpoints for funds, expense claims, budget rounds, bills and journal entries.
@@ -33,12 +33,12 @@ var (
 		Does: "get a budget round with its projects and pledges"})
 	BillsRoute       = query(listBills, Route[Page, BillsResponse]{Path: "bills", Does: "list bills, newest first"})
 	BillRoute        = query(getBill, Route[IDRequest, Bill]{Path: "bill", Does: "get a bill with its requests"})
-	BillPreviewRoute = query(previewBill, Route[wish.SendBill, Bill]{Path: "bill/preview", Acts: true,
+	BillPreviewRoute = query(previewBill, Route[payments.SendBill, Bill]{Path: "bill/preview", Acts: true,
 		Does: "show what a bill would request"})
 	JournalEntriesRoute = query(listJournalEntries, Route[Page, JournalEntriesResponse]{Path: "journal-entries",
 		Does: "list entries with several legs, newest first"})
 	JournalEntryRoute = query(getJournalEntry, Route[IDRequest, JournalEntry]{Path: "journal-entry",
 		Does: "get an entry with several legs"})
-	JournalPreviewRoute = query(previewJournalEntry, Route[wish.ProposeJournal, JournalEntry]{
+	JournalPreviewRoute = query(previewJournalEntry, Route[payments.ProposeJournal, JournalEntry]{
 		Path: "journal-entry/preview", Acts: true, Does: "show what an entry with several legs would do"})
 )

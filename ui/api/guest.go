@@ -14,12 +14,13 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
 	"coop/node/format/movein"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
-// MembersOnly is the code with which a view from [desk.View.ForPages] refuses what concerns only other people's
+// MembersOnly is the code with which a view from [view.View.ForPages] refuses what concerns only other people's
 // accounts. No endpoint returns it.
 const MembersOnly = "guest/members-only"
 
@@ -52,12 +53,12 @@ func (pr *Presenter) screen(answer any) error {
 		shown = pr.Sees(a.Who.ID)
 		pr.hideSpending(slices.Concat(a.Helpers, a.Accounts))
 	case *Deal:
-		shown = facts.SeesDeal(pr.View, a.ID)
+		shown = market.SeesDeal(pr.View, a.ID)
 	case *DealsResponse:
-		a.Deals = keep(a.Deals, func(d Deal) bool { return facts.SeesDeal(pr.View, d.ID) })
+		a.Deals = keep(a.Deals, func(d Deal) bool { return market.SeesDeal(pr.View, d.ID) })
 	case *CalendarResponse: // everyone needs to know when an item is taken
 		for i, d := range a.Bookings {
-			if !facts.SeesDeal(pr.View, d.ID) {
+			if !market.SeesDeal(pr.View, d.ID) {
 				d.Amount = "0"
 				d.Estimate = "0"
 				d.Reserved = "0"
@@ -193,9 +194,9 @@ func (pr *Presenter) seesText(id record.ID) bool {
 	return !isDraft || pr.SeesTrade(owner.ID) || !movein.Document{Title: t.Title, Text: t.Text}.HasTransfers()
 }
 
-// findDocument is like [desk.FindDocument], and fails for a text that the view hides.
+// findDocument is like [view.FindDocument], and fails for a text that the view hides.
 func (pr *Presenter) findDocument(typed string) (record.ID, error) {
-	id, err := desk.FindDocument(pr.State, typed)
+	id, err := view.FindDocument(pr.State, typed)
 	if err == nil && !pr.seesText(id) {
 		err = reason.New(MembersOnly)
 	}
@@ -299,9 +300,9 @@ func (pr *Presenter) seesRecord(id record.ID) bool {
 	case subject == "doc":
 		return !pr.State.Attached.Has(doc) || pr.seesAttachment(doc)
 	}
-	if p, ok := facts.PaymentOfRecord(pr.View, id); ok {
+	if p, ok := payments.PaymentOfRecord(pr.View, id); ok {
 		return pr.seesStoredPayment(p.ID)
 	}
-	named, _ := desk.DealNamedBy(r)
-	return pr.State.Deals.Deals.Has(named) && facts.SeesDeal(pr.View, named)
+	named, _ := market.DealNamedBy(r)
+	return pr.State.Deals.Deals.Has(named) && market.SeesDeal(pr.View, named)
 }

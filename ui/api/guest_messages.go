@@ -4,12 +4,12 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // messageScreen returns the function that replaces the refusals whose figures d hides, or nil if it hides nothing.
 // The rules that refuse know nothing of the reader, so every message about someone's balance needs a case here.
-func messageScreen(v *desk.View) func(reason.Reason) reason.Reason {
+func messageScreen(v *view.View) func(reason.Reason) reason.Reason {
 	if v.SeesAll() && v.Discretion() == "" {
 		return nil
 	}

@@ -5,7 +5,8 @@ import (
 
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/people"
+	"coop/node/view"
 )
 
 // Hearing holds the response of a person to the proposal to suspend or expel them, or to take their vote.
@@ -52,7 +53,7 @@ func describeHearing(pr *Presenter, p proposal.Proposal, comments []Comment) *He
 }
 
 func (out *Hearing) compareWithDecision(pr *Presenter, p proposal.Proposal) {
-	then, erased := pr.ResponseAtDecision(p)
+	then, erased := people.ResponseAtDecision(pr.View, p)
 	then = slices.DeleteFunc(then, func(c listing.Comment) bool { return pr.isHidden(c.ID, c.Owner) })
 	slices.SortFunc(then, func(a, b listing.Comment) int {
 		first, _ := pr.Coop.History().Find(a.ID)
@@ -65,6 +66,6 @@ func (out *Hearing) compareWithDecision(pr *Presenter, p proposal.Proposal) {
 		return before.Text == now.Text
 	})
 	for i := 0; out.Changed && i < min(len(then), maxCommentsPerAuthor); i++ {
-		out.AtDecision = append(out.AtDecision, desk.ShowMentions(pr.State, then[i].Text, pr.labels.Name))
+		out.AtDecision = append(out.AtDecision, view.ShowMentions(pr.State, then[i].Text, pr.labels.Name))
 	}
 }

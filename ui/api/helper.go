@@ -10,8 +10,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/shift"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -67,23 +67,23 @@ type (
 )
 
 func listHelpers(pr *Presenter, q WhoRequest) (out HelpersResponse, err error) {
-	people := pr.State.People
+	roll := pr.State.People
 	m, err := pr.FindPerson(q.Who)
 	if err != nil {
 		return out, err
 	}
 	out = HelpersResponse{Who: pr.who(m.ID), WithoutDevice: m.WithoutDevice(), Change: waitingChange(pr, m),
 		Link: openLink(pr, m.ID), Helpers: []Authorization{}, Accounts: []Authorization{}, ToCountersign: []Payment{}}
-	for _, a := range people.Authorizations(m.ID) {
+	for _, a := range roll.Authorizations(m.ID) {
 		out.Helpers = append(out.Helpers, pr.Authorization(m.ID, a))
 	}
-	for _, owner := range people.HelpedBy(m) {
-		a, _ := people.AuthorizationOf(m, owner)
+	for _, owner := range roll.HelpedBy(m) {
+		a, _ := roll.AuthorizationOf(m, owner)
 		out.Accounts = append(out.Accounts, pr.Authorization(owner, a))
 	}
 	byName := words.Order()
 	slices.SortStableFunc(out.Accounts, func(a, b Authorization) int { return byName(a.Owner.Name, b.Owner.Name) })
-	out.ToCountersign = appendEach(out.ToCountersign, pr.ToCountersign(m.ID), pr.payment)
+	out.ToCountersign = appendEach(out.ToCountersign, people.ToCountersign(pr.View, m.ID), pr.payment)
 	return out, nil
 }
 
@@ -112,9 +112,9 @@ func (pr *Presenter) Authorization(owner record.ID, a member.Authorization) Auth
 }
 
 func waitingChange(pr *Presenter, m member.Member) *WaitingChange {
-	for _, h := range pr.WaitingChanges() {
+	for _, h := range people.WaitingChanges(pr.View) {
 		if c := h.Change; c.Member == m.ID {
-			out := &WaitingChange{What: c.What, By: pr.who(h.ChangeBy), Says: pr.localize(desk.DescribeChange(c))}
+			out := &WaitingChange{What: c.What, By: pr.who(h.ChangeBy), Says: pr.localize(people.DescribeChange(c))}
 			if c.What == member.ChangeLink {
 				out.Guest = new(pr.who(c.Guest))
 			}
@@ -125,13 +125,13 @@ func waitingChange(pr *Presenter, m member.Member) *WaitingChange {
 }
 
 func openLink(pr *Presenter, id record.ID) *OpenLink {
-	people, user := pr.State.People, pr.Own().Me
-	l, ok := people.Links.Get(id)
+	roll, user := pr.State.People, pr.Own().Me
+	l, ok := roll.Links.Get(id)
 	if !ok {
 		return nil
 	}
 	out := &OpenLink{
-		Officers: pr.whos(l.Officers), Due: desk.LinkDue(people, l).UTC(), Objectors: nonNil(pr.whos(l.Objectors)),
+		Officers: pr.whos(l.Officers), Due: people.LinkDue(roll, l).UTC(), Objectors: nonNil(pr.whos(l.Objectors)),
 		Actions: []string{},
 	}
 	out.Says = pr.localize(reason.New("link/news-open", id, out.Due))
@@ -140,10 +140,10 @@ func openLink(pr *Presenter, id record.ID) *OpenLink {
 	}
 	if slices.Contains(l.Objectors, user.ID) {
 		out.Actions = append(out.Actions, "withdraw")
-	} else if people.InGoodStanding(user) {
+	} else if roll.InGoodStanding(user) {
 		out.Actions = append(out.Actions, "object")
 	}
-	if slices.Contains(people.Voters(), user.ID) {
+	if slices.Contains(roll.Voters(), user.ID) {
 		out.Actions = append(out.Actions, "propose")
 	}
 	return out
@@ -151,7 +151,7 @@ func openLink(pr *Presenter, id record.ID) *OpenLink {
 
 // household returns the member whose account a guest shares, or nil.
 func (pr *Presenter) household(m member.Member) *Who {
-	if owner, ok := desk.HouseholdOf(pr.State.People, m); ok {
+	if owner, ok := view.HouseholdOf(pr.State.People, m); ok {
 		return new(pr.who(owner))
 	}
 	return nil
@@ -167,7 +167,7 @@ func (pr *Presenter) signUpsByHelpers(slot shift.Slot) (all []Acted) {
 	return all
 }
 
-func (s *Server) inviteHousehold(ctx context.Context, p wish.Powers) (InviteResponse, error) {
+func (s *Server) inviteHousehold(ctx context.Context, p people.Powers) (InviteResponse, error) {
 	made, err := s.node.InviteHousehold(ctx, 0, p)
 	if err != nil {
 		return InviteResponse{}, err

@@ -1,22 +1,23 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/people"
 
 // helperCommands lists the commands for acting for someone else.
 var helperCommands = []CommandSpec{
-	declareCommand[wish.AddHelper]("add-helper", "let someone act on an account"),
-	declareCommand[wish.RenewHelper]("renew-helper", "make a helper's whole total available again"),
-	declareCommand[wish.RemoveHelper]("remove-helper", "end a helper's authorization"),
-	declareCommand[wish.ProposeWithoutDevice]("propose-without-device", "propose people without a device as members"),
-	declareCommand[wish.ChangeMember]("change-member",
+	declareCommand[people.AddHelper]("add-helper", "let someone act on an account"),
+	declareCommand[people.RenewHelper]("renew-helper", "make a helper's whole total available again"),
+	declareCommand[people.RemoveHelper]("remove-helper", "end a helper's authorization"),
+	declareCommand[people.ProposeWithoutDevice]("propose-without-device", "propose people without a device as members"),
+	declareCommand[people.ChangeMember]("change-member",
 		"sign the first device, departure, return or corrected name of a member without a device"),
-	declareCommand[wish.ObjectToLink]("object-to-link", "object to a member's first device before it is confirmed"),
+	declareCommand[people.ObjectToLink]("object-to-link", "object to a member's first device before it is confirmed"),
 }
 
 // The endpoints for acting for someone else.
 var (
 	HelpersRoute = query(listHelpers, Route[WhoRequest, HelpersResponse]{Path: "helpers",
 		Does: "list who may act for a person, by default the user, and for whom that person may act"})
-	InviteHouseholdRoute = call((*Server).inviteHousehold, Route[wish.Powers, InviteResponse]{Path: "invite-household",
-		Acts: true, Guarded: true, Does: "create an invitation for someone who will share the user's account"})
+	InviteHouseholdRoute = call((*Server).inviteHousehold,
+		Route[people.Powers, InviteResponse]{Path: "invite-household",
+			Acts: true, Guarded: true, Does: "create an invitation for someone who will share the user's account"})
 )

@@ -8,8 +8,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/computer"
+	"coop/node/view"
 )
 
 type (
@@ -45,18 +45,18 @@ type (
 func getHost(pr *Presenter, _ Nothing) (HostResponse, error) {
 	people := pr.State.People
 	out := HostResponse{Name: people.Bylaws.Text(member.HostName), AppDiffers: pr.localize(pr.AppDiffers)}
-	out.Faults = appendEach(nil, pr.HostFaults(), pr.localize)
-	out.App = people.Bylaws.Text(member.AppAddress) == desk.AppAddressAt(out.Name)
-	if m, ok := pr.AlwaysOn(); ok {
+	out.Faults = appendEach(nil, computer.HostFaults(pr.View), pr.localize)
+	out.App = people.Bylaws.Text(member.AppAddress) == computer.AppAddressAt(out.Name)
+	if m, ok := computer.AlwaysOn(pr.View); ok {
 		out.Node, out.Teller = new(pr.who(m.ID)), people.IsTeller(m.ID)
-		out.Connected = facts.HostAway(pr.View) == nil
+		out.Connected = computer.HostAway(pr.View) == nil
 	}
 	out.Powers = nonNil(hostPowers(pr, []proposal.Effect{
 		{Kind: proposal.EffectBylaw, Name: member.HostName, Text: out.Name},
 		{Kind: proposal.EffectTellers, Keys: people.Tellers},
 	}))
 	for _, p := range pr.OpenProposals() {
-		if _, ok := desk.ClauseSetBy(p.Effects, member.HostName); ok {
+		if _, ok := computer.ClauseSetBy(p.Effects, member.HostName); ok {
 			out.Proposal = idOf(p.ID)
 		}
 	}
@@ -64,12 +64,12 @@ func getHost(pr *Presenter, _ Nothing) (HostResponse, error) {
 }
 
 func hostPowers(pr *Presenter, effects []proposal.Effect) []*Localized {
-	return appendEach(nil, pr.HostPowers(effects), pr.localize)
+	return appendEach(nil, computer.HostPowers(pr.View, effects), pr.localize)
 }
 
 func (s *Server) connectHost(ctx context.Context, q ConnectHostRequest) (out ConnectHostResponse, err error) {
 	var unable error
-	unread := s.node.Read(ctx, func(v *desk.View) {
+	unread := s.node.Read(ctx, func(v *view.View) {
 		unable = v.NotIn
 		if v.Me.ID != (record.ID{}) {
 			unable = v.CheckNewWork()
@@ -92,7 +92,7 @@ func (s *Server) connectHost(ctx context.Context, q ConnectHostRequest) (out Con
 // hostedAt returns the value of a clause that names a site, or "" if there is nothing that this process can check.
 func (s *Server) hostedAt(ctx context.Context, clause string) string {
 	var text string
-	err := s.node.Read(ctx, func(v *desk.View) {
+	err := s.node.Read(ctx, func(v *view.View) {
 		if v.State != nil && v.Known {
 			text = v.State.People.Bylaws.Text(clause)
 		}
@@ -118,11 +118,11 @@ func (s *Server) checkHost(ctx context.Context) (string, *reason.Reason) {
 }
 
 // checkUpkeep names the most urgent failure that the always-on node has reported.
-func checkUpkeep(v *desk.View) (string, *reason.Reason) {
+func checkUpkeep(v *view.View) (string, *reason.Reason) {
 	if v.State == nil {
 		return "", nil
 	}
-	if faults := v.HostFaults(); faults != nil {
+	if faults := computer.HostFaults(v); faults != nil {
 		return CheckIll, faults[0]
 	}
 	return "", nil

@@ -1,11 +1,11 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/computer"
 
 // hostingCommands lists the commands for the always-on node.
 var hostingCommands = []CommandSpec{
-	declareCommand[wish.AddHost]("add-host", "propose a computer as the always-on node"),
-	declareCommand[wish.RemoveHost]("remove-host", "propose to remove the always-on node"),
+	declareCommand[computer.AddHost]("add-host", "propose a computer as the always-on node"),
+	declareCommand[computer.RemoveHost]("remove-host", "propose to remove the always-on node"),
 }
 
 // The endpoints for the always-on node.

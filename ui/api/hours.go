@@ -15,7 +15,8 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/service/work"
+	"coop/node/view"
 )
 
 // maxHoursHistory is how many states of an entry a response has.
@@ -97,7 +98,7 @@ type (
 	}
 )
 
-func worked(minutes int64) Worked { return Worked{minutes, desk.FormatMinutes(minutes)} }
+func worked(minutes int64) Worked { return Worked{minutes, work.FormatMinutes(minutes)} }
 
 func (pr *Presenter) hoursEntry(e hours.Entry) HoursEntry {
 	committed, ok := pr.State.Committed.Hours.Entries.Get(e.ID)
@@ -109,12 +110,12 @@ func (pr *Presenter) hoursEntry(e hours.Entry) HoursEntry {
 		Client: pr.clientItem(p.Client), Kind: string(p.Kind), BilledAs: p.Price,
 	}
 	if j, ok := pr.State.Clients.Jobs.Get(e.Slot.Shift); ok {
-		visit, _ := pr.Visit(j, bank.Day(e.Slot.Number))
+		visit, _ := work.Visit(pr.View, j, bank.Day(e.Slot.Number))
 		out.Job = out.Shift
 		out.Shift = nil
 		out.VisitCancelled = visit.Cancelled
 	}
-	if twin, ok := pr.TwinOf(e); ok {
+	if twin, ok := work.TwinOf(pr.View, e); ok {
 		out.Twin = &twin.ID
 	}
 	if pr.isPrivateAbsence(e) {
@@ -145,11 +146,11 @@ func (f hoursFilter) has(worker, client record.ID) bool {
 
 func (pr *Presenter) hoursFilter(worker, client string) (f hoursFilter, err error) {
 	if worker != "" {
-		m, unknown := desk.FindMember(pr.State, worker)
+		m, unknown := view.FindMember(pr.State, worker)
 		f.worker, err = m.ID, unknown
 	}
 	if client != "" {
-		c, unknown := pr.FindClient(client)
+		c, unknown := work.FindClient(pr.View, client)
 		f.client, err = c.ID, cmp.Or(err, unknown)
 	}
 	return f, err
@@ -175,7 +176,7 @@ func listHours(pr *Presenter, q HoursRequest) (out HoursResponse, err error) {
 	if err == nil && q.Month != "" {
 		all, err = pr.hoursOfMonth(q.Month, only)
 	} else if q.ToConfirm {
-		all = slices.Values(pr.HoursToConfirm())
+		all = slices.Values(work.HoursToConfirm(pr.View))
 	}
 	if err != nil {
 		return out, err
@@ -190,13 +191,13 @@ func listHours(pr *Presenter, q HoursRequest) (out HoursResponse, err error) {
 		found := search == "" || (strings.Contains(text.Fold(e.Note), search) && !pr.isPrivateAbsence(e))
 		return found && only.has(e.Worker, pr.State.Hours.PurposeOf(e).Client)
 	})
-	out.Entries, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindHours,
+	out.Entries, out.Next, err = pageByRank(pr, q.Page, matching, work.FindHours,
 		func(e hours.Entry) (int64, record.ID) { return e.Rank, e.ID }, pr.hoursEntry)
 	return out, err
 }
 
 func getHoursEntry(pr *Presenter, q IDRequest) (out HoursEntryResponse, err error) {
-	e, err := desk.FindHours(pr.State, q.ID)
+	e, err := work.FindHours(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/rules/client"
 	"coop/crdt/rules/hours"
 	"coop/internal/parse"
+	"coop/node/service/work"
 )
 
 type (
@@ -126,7 +127,7 @@ func sumMonth(pr *Presenter, q HoursMonthRequest) (out HoursMonthResponse, err e
 		}
 	}
 	slices.SortStableFunc(out.Workers, func(a, b HoursSum) int { return compareNames(*a.Who, *b.Who) })
-	for _, c := range append([]client.Client{{}}, pr.Clients()...) {
+	for _, c := range append([]client.Client{{}}, work.Clients(pr.View)...) {
 		if sum, ok := clients[c.ID]; ok {
 			out.Clients = append(out.Clients, sum.of(nil, pr.clientItem(c.ID), true))
 		}
@@ -137,7 +138,7 @@ func sumMonth(pr *Presenter, q HoursMonthRequest) (out HoursMonthResponse, err e
 // missingVisits returns visits that lack hours. It looks only at the workdays with fewer entries than visits, because
 // reading each entry of a large co-op would take longer than the rest of the page.
 func (pr *Presenter) missingVisits(only hoursFilter, first, last bank.Day, entries map[workday]int) []Visit {
-	all := pr.Visits(only.worker, first, min(last, pr.Today()))
+	all := work.Visits(pr.View, only.worker, first, min(last, pr.Today()))
 	for _, x := range all {
 		for _, who := range x.Workers {
 			entries[workday{who, x.Job.Client, x.Day}]--
@@ -148,7 +149,7 @@ func (pr *Presenter) missingVisits(only hoursFilter, first, last bank.Day, entri
 			return !only.has(who, x.Job.Client) || entries[workday{who, x.Job.Client, x.Day}] >= 0
 		})
 	}
-	open := pr.WithoutHours(all)
+	open := work.WithoutHours(pr.View, all)
 	return convertAll(open[:min(len(open), maxMissingVisits)], func(x client.Visit) Visit {
 		return pr.visit(x, x.Workers)
 	})

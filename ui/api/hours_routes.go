@@ -1,13 +1,13 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/work"
 
 // hoursCommands lists the commands for hours worked.
 var hoursCommands = []CommandSpec{
-	declareCommand[wish.AddHours]("add-hours", "record hours worked"),
-	declareCommand[wish.AddShiftHours]("add-shift-hours", "record the shifts that were attended as hours worked"),
-	declareCommand[wish.CorrectHours]("correct-hours", "correct an entry of hours worked"),
-	declareCommand[wish.ReviewHours]("review-hours", "confirm, decline or withdraw hours worked"),
+	declareCommand[work.AddHours]("add-hours", "record hours worked"),
+	declareCommand[work.AddShiftHours]("add-shift-hours", "record the shifts that were attended as hours worked"),
+	declareCommand[work.CorrectHours]("correct-hours", "correct an entry of hours worked"),
+	declareCommand[work.ReviewHours]("review-hours", "confirm, decline or withdraw hours worked"),
 }
 
 // The endpoints for hours worked.

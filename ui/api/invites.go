@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 type (
@@ -68,7 +68,7 @@ type (
 
 func listInvites(pr *Presenter, q InvitesRequest) (out InvitesResponse, err error) {
 	byKey := func(a, b member.Invitation) int { return a.Key.Compare(b.Key) }
-	page, err := newPager(q.Page, byKey, findIn(pr, desk.FindInvite))
+	page, err := newPager(q.Page, byKey, findIn(pr, view.FindInvite))
 	if err != nil {
 		return out, err
 	}
@@ -128,7 +128,7 @@ func (s *Server) describeInvited(ctx context.Context, made node.Invited) (out In
 	if err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(v *desk.View) {
+	err = s.node.Read(ctx, func(v *view.View) {
 		out.FromAfar = s.presenterOf(v).InvitationFromAfar(code)
 		out.ForPhones = s.presenterOf(v).InvitationForPhones(code)
 		out.ShutOut, out.AppLink = s.presenterOf(v).localize(v.ShutOut), v.State.People.Bylaws.AppLink(made.Code)

@@ -13,8 +13,10 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/years"
+	"coop/node/view"
 )
 
 // maxInvoiceVersions is how many earlier versions of an invoice a response has.
@@ -143,8 +145,8 @@ func (pr *Presenter) invoice(in invoice.Invoice) Invoice {
 	out := Invoice{
 		ID: in.ID, Supplier: pr.who(in.Supplier), Number: in.Number, Day: in.Day.String(), Unit: in.Unit,
 		InvoiceAmounts:  invoiceAmounts(pr, in.Sum(), in.Unit),
-		DeliverySharing: cmp.Or(string(in.DeliverySharing), wish.SharingFund),
-		DiscountSharing: cmp.Or(string(in.DiscountSharing), wish.SharingFund),
+		DeliverySharing: cmp.Or(string(in.DeliverySharing), orders.SharingFund),
+		DiscountSharing: cmp.Or(string(in.DiscountSharing), orders.SharingFund),
 		Note:            in.Note, Photos: pr.photos(in.Photos), Status: invoiceStatus(in), Version: in.Record,
 		Time: time.UnixMilli(in.Time).UTC(), Committed: committed, Attached: pr.Attached(in.Document),
 		By: pr.who(in.By), Payment: pr.invoiceSettlement(in),
@@ -154,26 +156,26 @@ func (pr *Presenter) invoice(in invoice.Invoice) Invoice {
 		out.Orders = []InvoicePart{}
 		out.Unapproved = !in.Withdrawn && pr.State.Allowances.Held(in.ID, in.Supplier) > 0
 	}
-	if c, held := desk.ChangeAwaiting(pr.State, in); held {
+	if c, held := debts.ChangeAwaiting(pr.State, in); held {
 		out.Approval = string(c.Status)
 	}
 	if in.Withdrawn && in.IsDirect() && out.Approval != "" { // it still counts
-		debt, _ := desk.Debt(pr.State, in.ID)
+		debt, _ := debts.Debt(pr.State, in.ID)
 		out.Payment = pr.settlement(debt, in.ID)
 	}
 	if taxes := pr.State.Invoices.TaxesOf(in); len(taxes) > 0 && taxes[len(taxes)-1].Rate > 0 {
 		out.Taxes = taxedAmounts(pr, taxes, in.Unit)
 	}
 	if b, ok := pr.State.Invoices.Bills.Get(in.ID); ok {
-		out.Billed, out.Number = billKind(b), desk.InvoiceNumber(pr.State, in)
-		if left := desk.OwedAfterCredits(pr.State, in); left == 0 || b.Corrects != (record.ID{}) { // nothing to pay
+		out.Billed, out.Number = billKind(b), debts.InvoiceNumber(pr.State, in)
+		if left := debts.OwedAfterCredits(pr.State, in); left == 0 || b.Corrects != (record.ID{}) { // nothing to pay
 			reversed := b.CancelsOut() && len(slices.Collect(pr.State.Invoices.CreditsOf(in.ID))) > 0
 			out.Payment, out.Cancelled = nil, left != in.Owed() || reversed
 		}
 	} else if of, _ := pr.State.Invoices.Invoices.Get(pr.State.Invoices.DebtOf(in.ID)); of.IsDirect() &&
 		of.ID != in.ID {
 		out.Payment, out.Reduces = nil, cmp.Or(of.Number, of.ID.Short())
-	} else if desk.OwedAfterCredits(pr.State, in) == 0 && in.Owed() != 0 {
+	} else if debts.OwedAfterCredits(pr.State, in) == 0 && in.Owed() != 0 {
 		out.Payment, out.Cancelled = nil, true
 	}
 	if in.Direct.Category != "" {
@@ -192,7 +194,7 @@ func (pr *Presenter) invoice(in invoice.Invoice) Invoice {
 func listInvoices(pr *Presenter, q InvoicesRequest) (out InvoicesResponse, err error) {
 	var supplier record.ID
 	if q.Supplier != "" {
-		s, ok := desk.FindOwner(pr.State, q.Supplier, ledger.OwnerSupplier)
+		s, ok := view.FindOwner(pr.State, q.Supplier, ledger.OwnerSupplier)
 		if !ok {
 			return out, reason.New("supplier/none", q.Supplier)
 		}
@@ -201,7 +203,7 @@ func listInvoices(pr *Presenter, q InvoicesRequest) (out InvoicesResponse, err e
 	out.Unpaid = unpaidParties(pr, supplier)
 	all := pr.State.Invoices.From(supplier)
 	if q.Order != "" {
-		o, err := desk.FindOrder(pr.State, q.Order)
+		o, err := orders.FindOrder(pr.State, q.Order)
 		if err != nil {
 			return out, err
 		}
@@ -211,7 +213,7 @@ func listInvoices(pr *Presenter, q InvoicesRequest) (out InvoicesResponse, err e
 	matching := filter(all, func(in invoice.Invoice) bool {
 		return (q.Supplier == "" || in.Supplier == supplier) && invoiceHas(pr, in, words)
 	})
-	out.Invoices, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindInvoice,
+	out.Invoices, out.Next, err = pageByRank(pr, q.Page, matching, debts.FindInvoice,
 		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID }, pr.invoice)
 	return out, err
 }
@@ -256,7 +258,7 @@ func invoiceHas(pr *Presenter, in invoice.Invoice, words []string) bool {
 }
 
 func getInvoice(pr *Presenter, q IDRequest) (InvoiceResponse, error) {
-	in, err := desk.FindInvoice(pr.State, q.ID)
+	in, err := debts.FindInvoice(pr.State, q.ID)
 	if err != nil {
 		return InvoiceResponse{}, err
 	}
@@ -269,7 +271,7 @@ func getInvoice(pr *Presenter, q IDRequest) (InvoiceResponse, error) {
 	return out, nil
 }
 
-func previewInvoice(pr *Presenter, cmd wish.EnterInvoice) (InvoiceResponse, error) {
+func previewInvoice(pr *Presenter, cmd orders.EnterInvoice) (InvoiceResponse, error) {
 	b, err := cmd.Body(pr.View)
 	if err != nil {
 		return InvoiceResponse{}, err
@@ -292,10 +294,11 @@ func wholeInvoice(pr *Presenter, trial *coop.Trial, id record.ID) InvoiceRespons
 	out.MayChange = !in.Withdrawn && invoice.CheckAuthor(pr.State.People, pr.Me, in.Direct) == nil && out.Billed == ""
 	if in.IsDirect() {
 		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(pr, in.Supplier, in.Unit))
-		out.Held = pr.localize(desk.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
-		out.Late, out.Doubt = pr.localize(pr.ChangesLate(in.ID, in.Day)), pr.localize(pr.InvoiceDoubt(in, false))
+		out.Held = pr.localize(orders.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
+		out.Late, out.Doubt = pr.localize(years.ChangesLate(pr.View, in.ID, in.Day)),
+			pr.localize(orders.InvoiceDoubt(pr.View, in, false))
 	}
-	out.Held = cmp.Or(pr.localize(desk.HeldWithdrawal(pr.State, in)), out.Held)
+	out.Held = cmp.Or(pr.localize(debts.HeldWithdrawal(pr.State, in)), out.Held)
 	for version := range trial.Acts().Invoices.Versions(in) {
 		if len(out.Earlier) == maxInvoiceVersions {
 			break

@@ -1,12 +1,12 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/orders"
 
 // invoiceCommands lists the commands for suppliers' invoices.
 var invoiceCommands = []CommandSpec{
-	declareCommand[wish.EnterInvoice]("enter-invoice", "enter or correct an invoice or a credit note, as a buyer"),
-	declareCommand[wish.BookInvoice]("book-invoice", "enter or correct a received or issued invoice"),
-	declareCommand[wish.WithdrawInvoice]("withdraw-invoice", "withdraw an invoice or a credit note, as a buyer"),
+	declareCommand[orders.EnterInvoice]("enter-invoice", "enter or correct an invoice or a credit note, as a buyer"),
+	declareCommand[orders.BookInvoice]("book-invoice", "enter or correct a received or issued invoice"),
+	declareCommand[orders.WithdrawInvoice]("withdraw-invoice", "withdraw an invoice or a credit note, as a buyer"),
 }
 
 // The endpoints for suppliers' invoices.
@@ -16,7 +16,7 @@ var (
 	InvoiceRoute = query(getInvoice, Route[IDRequest, InvoiceResponse]{Path: "invoice",
 		Does: "get an invoice with its earlier versions and its orders' summaries"})
 	InvoicePreviewRoute = query(previewInvoice,
-		Route[wish.EnterInvoice, InvoiceResponse]{Path: "invoice/preview", Acts: true,
+		Route[orders.EnterInvoice, InvoiceResponse]{Path: "invoice/preview", Acts: true,
 			Does: "show what entering or correcting an invoice would do"})
 	InvoiceSummaryRoute = query(getInvoiceSummary, Route[IDRequest, InvoiceSummary]{Path: "invoice-summary",
 		Does: "compare what the members pay for an order with what its supplier gets"})

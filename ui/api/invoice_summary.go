@@ -5,7 +5,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
+	"coop/node/service/orders"
 )
 
 type (
@@ -41,7 +41,7 @@ type (
 )
 
 func getInvoiceSummary(pr *Presenter, q IDRequest) (InvoiceSummary, error) {
-	o, err := desk.FindOrder(pr.State, q.ID)
+	o, err := orders.FindOrder(pr.State, q.ID)
 	if err != nil {
 		return InvoiceSummary{}, err
 	}
@@ -60,7 +60,7 @@ func (pr *Presenter) InvoiceSummary(id record.ID) InvoiceSummary {
 func invoiceSummary(pr *Presenter, trial *coop.Trial, id record.ID) InvoiceSummary {
 	acts, buyer := trial.Acts(), pr.State.People.MayBuy(pr.Me)
 	o, _ := acts.Orders.Orders.Get(id)
-	s := desk.SummarizeOrder(acts, o)
+	s := orders.SummarizeOrder(acts, o)
 	out := InvoiceSummary{
 		Order: id, Title: o.Title, Status: o.Status.String(), Unit: o.Unit, Fund: pr.who(o.Fund),
 		MembersPay: pr.amount(s.Members, o.Unit), SupplierGets: pr.amount(s.Supplier, o.Unit),
@@ -75,11 +75,11 @@ func invoiceSummary(pr *Presenter, trial *coop.Trial, id record.ID) InvoiceSumma
 			return out // the user finds out why when they settle
 		}
 	}
-	out.Held = pr.localize(desk.HeldFromSupplier(acts, o))
+	out.Held = pr.localize(orders.HeldFromSupplier(acts, o))
 	return out
 }
 
-func differenceCauses(pr *Presenter, s desk.OrderSummary, unit string) []DifferenceCause {
+func differenceCauses(pr *Presenter, s orders.OrderSummary, unit string) []DifferenceCause {
 	all := []DifferenceCause{}
 	for _, c := range []struct {
 		cause  string

@@ -8,7 +8,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/people"
+	"coop/node/view"
 )
 
 type (
@@ -86,7 +87,7 @@ func getJoining(pr *Presenter, _ Nothing) (out JoiningResponse, err error) {
 	out.Endorsements = int(people.Bylaws.Number(member.EndorsementsNeeded))
 	if current, ok := people.CurrentAgreement(); ok {
 		p, _ := pr.State.Proposals.Proposals.Get(current.Decision)
-		text, unread := desk.TextOf(pr.Coop, p)
+		text, unread := view.TextOf(pr.Coop, p)
 		out.Agreement = &Agreement{ID: p.ID, Title: current.Title, Text: text, Accepted: !people.MustAgree(pr.Me.ID)}
 		if unread != nil {
 			out.Agreement.Unread = pr.localize(reason.Of(unread))
@@ -96,7 +97,7 @@ func getJoining(pr *Presenter, _ Nothing) (out JoiningResponse, err error) {
 }
 
 func describeApplication(pr *Presenter, person record.ID) *Application {
-	id, doc, ok := pr.PersonalDocument(member.ApplicationSchemaName, person)
+	id, doc, ok := people.PersonalDocument(pr.View, member.ApplicationSchemaName, person)
 	if !ok {
 		return nil
 	}
@@ -112,7 +113,7 @@ func describeApplication(pr *Presenter, person record.ID) *Application {
 }
 
 func describeProfile(pr *Presenter, person record.ID) *Profile {
-	id, doc, ok := pr.PersonalDocument(member.ProfileSchemaName, person)
+	id, doc, ok := people.PersonalDocument(pr.View, member.ProfileSchemaName, person)
 	if !ok {
 		return nil
 	}
@@ -181,7 +182,7 @@ func shownStanding(standing string, suspended bool) string {
 
 // suspendedAt reports whether a person in the register was suspended. For an earlier register, that is known only if
 // the suspension changed their status.
-func suspendedAt(pr *Presenter, s desk.Standing, current bool) bool {
+func suspendedAt(pr *Presenter, s people.Standing, current bool) bool {
 	if current {
 		return pr.State.People.Suspensions.Has(s.Member)
 	}
@@ -195,6 +196,6 @@ func describeSuspension(pr *Presenter, person record.ID) *Suspension {
 	if !ok {
 		return nil
 	}
-	return &Suspension{Until: desk.EndOfSuspension(x).UTC(), Decision: pr.decision(x.Decision),
+	return &Suspension{Until: people.EndOfSuspension(x).UTC(), Decision: pr.decision(x.Decision),
 		Offices: nonNil(x.Offices)}
 }

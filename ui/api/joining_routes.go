@@ -1,16 +1,16 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/people"
 
 // joiningCommands lists the commands for agreements, admission and suspension.
 var joiningCommands = []CommandSpec{
-	declareCommand[wish.AcceptAgreement]("accept-agreement", "accept the membership agreement"),
-	declareCommand[wish.AnswerQuestions]("answer-questions", "answer the questions for joining"),
-	declareCommand[wish.Endorse]("endorse", "support a guest's membership"),
-	declareCommand[wish.SaveProfile]("save-profile", "publish your profile, and erase the previous one"),
-	declareCommand[wish.EraseProfile]("erase-profile",
+	declareCommand[people.AcceptAgreement]("accept-agreement", "accept the membership agreement"),
+	declareCommand[people.AnswerQuestions]("answer-questions", "answer the questions for joining"),
+	declareCommand[people.Endorse]("endorse", "support a guest's membership"),
+	declareCommand[people.SaveProfile]("save-profile", "publish your profile, and erase the previous one"),
+	declareCommand[people.EraseProfile]("erase-profile",
 		"erase your profile and your answers to the questions for joining"),
-	declareCommand[wish.ForgetProfile]("forget-profile", "have a former member's profile erased at their request"),
+	declareCommand[people.ForgetProfile]("forget-profile", "have a former member's profile erased at their request"),
 }
 
 // The endpoints for agreements, admission and profiles, other than commands.

@@ -5,7 +5,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/people"
+	"coop/node/view"
 )
 
 func joiningSubject() subject {
@@ -37,7 +38,7 @@ func joiningSubject() subject {
 func personalDocumentsLeft(schema string) fate {
 	return func(p Predecessor) (l leftItems) {
 		for person := range p.People.Members.All() {
-			for range desk.PersonalDocuments(p.State, schema, person) {
+			for range people.PersonalDocuments(p.State, schema, person) {
 				l.add(false)
 				break
 			}
@@ -95,7 +96,7 @@ func agreementRows(pr *Presenter, p *rowPage) error {
 	}
 	for _, a := range pr.State.People.Agreements.All() {
 		decision, _ := pr.State.Proposals.Proposals.Get(a.Decision)
-		text, _ := desk.TextOf(pr.Coop, decision) // the row of the proposal says why a text cannot be read
+		text, _ := view.TextOf(pr.Coop, decision) // the row of the proposal says why a text cannot be read
 		p.add(agreementRow{a.Decision, a.Title, text, pr.whosByName(accepted[a.Decision])})
 	}
 	return nil

@@ -7,8 +7,9 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
 	"coop/node/outside"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 type (
@@ -111,7 +112,7 @@ const maxSpellingSources = 15_000
 // Nearest suggests a spelling for a search that found nothing, or returns "". It uses the titles, categories, places
 // and tags of listings and, if all is set, people's names and proposal titles.
 func (pr *Presenter) Nearest(search string, all bool) string {
-	near := desk.NewNear(search)
+	near := market.NewNear(search)
 	read := 0
 	for _, l := range pr.State.Listings.All() {
 		read++
@@ -135,7 +136,7 @@ func (pr *Presenter) Nearest(search string, all bool) string {
 }
 
 func getListing(pr *Presenter, q IDRequest) (Listing, error) {
-	l, err := desk.FindListing(pr.State, q.ID)
+	l, err := view.FindListing(pr.State, q.ID)
 	if err != nil {
 		return Listing{}, err
 	}
@@ -146,7 +147,7 @@ func getListing(pr *Presenter, q IDRequest) (Listing, error) {
 
 func (pr *Presenter) listing(l listing.Listing) Listing {
 	out := Listing{
-		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: desk.ListingOver(pr.State, &l, pr.Now),
+		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: view.ListingOver(pr.State, &l, pr.Now),
 		Title: l.Title, Text: l.Text, Category: l.Category,
 		Tags: l.Tags, Price: l.Price.String(), Quantity: l.Quantity, Place: l.Place, Code: l.Code, List: l.List,
 		Made: timeOf(pr.recordTime(l.ID)), Expires: timeOf(l.Expires), Owner: pr.who(l.Owner), Mine: pr.isMine(l.Owner),
@@ -159,9 +160,9 @@ func (pr *Presenter) listing(l listing.Listing) Listing {
 	if pr.Coop.Library().Branched(l.ID) {
 		out.Text, out.Apart = pr.readText(l.ID)
 	}
-	if person, ok := desk.ListedFor(pr.State, &l); ok {
+	if person, ok := view.ListedFor(pr.State, &l); ok {
 		out.For = new(pr.who(person))
-		out.MayTakeOver, out.ReplacedBy = pr.MayTakeOver(&l), idOf(desk.Replacement(pr.State, &l))
+		out.MayTakeOver, out.ReplacedBy = market.MayTakeOver(pr.View, &l), idOf(view.Replacement(pr.State, &l))
 	}
 	markShared(pr, &l, &out)
 	return out
@@ -173,6 +174,6 @@ func (l Listing) Party() Who { return *cmp.Or(l.For, &l.Owner) }
 // ShownTags returns its tags without those that name [Listing.For] and the listing that it replaces.
 func (l Listing) ShownTags() []string {
 	return slices.DeleteFunc(slices.Clone(l.Tags), func(tag string) bool {
-		return (l.For != nil && tag == desk.TagFor(l.For.ID)) || listing.IsCopyTag(tag) || outside.IsTag(tag)
+		return (l.For != nil && tag == view.TagFor(l.For.ID)) || listing.IsCopyTag(tag) || outside.IsTag(tag)
 	})
 }

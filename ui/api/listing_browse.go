@@ -10,8 +10,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
 	"coop/node/outside"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -102,8 +102,8 @@ func findOwner(pr *Presenter, typed string) (record.ID, error) {
 	if typed == "" {
 		return record.ID{}, nil
 	}
-	m, err := desk.FindMember(pr.State, typed)
-	if network, ok := desk.FindOwner(pr.State, typed, ledger.OwnerNetwork); ok && err != nil {
+	m, err := view.FindMember(pr.State, typed)
+	if network, ok := view.FindOwner(pr.State, typed, ledger.OwnerNetwork); ok && err != nil {
 		return network.ID, nil
 	}
 	return m.ID, err
@@ -111,13 +111,13 @@ func findOwner(pr *Presenter, typed string) (record.ID, error) {
 
 // listedBy returns whose offer or need a listing is, and whether that matches a result of [findOwner].
 func (pr *Presenter) listedBy(l *listing.Listing, owner record.ID) (party record.ID, matches bool) {
-	party, _ = desk.ListedFor(pr.State, l)
+	party, _ = view.ListedFor(pr.State, l)
 	return party, owner == record.ID{} || party == owner || pr.isOwnedBy(party, owner)
 }
 
 // passesFilters applies all filters of q except search, category and owner.
 func passesFilters(pr *Presenter, l *listing.Listing, q *ListingsRequest) bool {
-	over := desk.ListingOver(pr.State, l, pr.Now)
+	over := view.ListingOver(pr.State, l, pr.Now)
 	_, isCopy := outside.AddressIn(pr.State, l)
 	switch {
 	case isCopy && (q.Mine || (over && !q.Hidden)):
@@ -140,7 +140,7 @@ func catalogOrder(pr *Presenter, newest bool, after string) (iter.Seq[record.ID]
 		from = tomorrow
 	}
 	if after != "" {
-		l, err := desk.FindListing(pr.State, after)
+		l, err := view.FindListing(pr.State, after)
 		if err != nil {
 			return nil, err
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -24,7 +24,7 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 		{ana, "Cake", "Bakery", "10 euro"}, {ana, "Bread", "Bakery", "2.5 euro"}, {bo, "Rolls", "bakery", "9 euro"},
 		{bo, "Apples", "Fruit", "gift"}, {bo, "Drill", "", "swap"}, {ana, "Lesson", "", "1 hour"},
 	} {
-		l.by.do(t, wish.AddListing{Listing: wish.Listing{
+		l.by.do(t, market.AddListing{Listing: market.Listing{
 			Kind: new("offer"), Title: &l.title, Category: &l.category, Price: &l.price,
 		}})
 		l.by.Sleep(time.Second) // so that no two have the same time
@@ -96,7 +96,7 @@ func TestPricesAreComparedForTheSameQuantity(t *testing.T) {
 		"Oil": "2 euro/250ml", "Milk": "3 euro/litre", "Cake": "9 euro", "Herbs": "5 euro/bunch",
 		"Figs": "3 euro/500 grammes", "Juice": "5 euro/2 ltr",
 	} {
-		ana.do(t, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Price: &price}})
+		ana.do(t, market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Price: &price}})
 	}
 	var titles []string
 	for _, l := range ask(t, ana, api.ListingsRoute, api.ListingsRequest{Sort: api.SortPrice}).Listings {

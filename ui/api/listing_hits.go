@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // sortKey is the position of a listing in one of the orders of [ListingsRequest.Sort].
@@ -88,7 +88,7 @@ type hitPage struct {
 func newHitPage(pr *Presenter, q Page, order string) (p hitPage, err error) {
 	p.keyOf = sortKeys(pr, order)
 	p.pager, err = newPager(q, sortKey.compare, func(typed string) (sortKey, error) {
-		l, err := desk.FindListing(pr.State, typed)
+		l, err := view.FindListing(pr.State, typed)
 		title, _ := listing.NewSorter().Place(listing.ByTitle, &l, 0)
 		made := listing.MadeAt(pr.recordTime(l.ID))
 		return p.keyOf(&listing.Hit{Listing: l, TitleKey: []byte(title.Key), TimeKey: []byte(made.Key)}), err

@@ -6,14 +6,15 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 type (
 	// ImportRequest creates and updates listings from a price list.
 	ImportRequest struct {
-		wish.Import
+		market.Import
 		Look bool `json:"look,omitempty"` // only preview the result
 	}
 
@@ -37,21 +38,21 @@ type (
 		First    []string     `json:"first"`            // the first rows, as they were read
 		ShutOut  *Localized   `json:"shut_out,omitempty"`
 
-		Sheet   string              `json:"sheet,omitempty"`   // the sheet of a workbook that was read
-		Columns []listing.Column    `json:"columns,omitempty"` // how each column was read
-		Changes []wish.ImportChange `json:"changes,omitempty"` // old and new values of the changed listings
-		Notes   []*Localized        `json:"notes,omitempty"`   // other rows that were skipped, and untrusted codes
-		Reused  []*Localized        `json:"reused,omitempty"`  // codes that now name a different product
+		Sheet   string                `json:"sheet,omitempty"`   // the sheet of a workbook that was read
+		Columns []listing.Column      `json:"columns,omitempty"` // how each column was read
+		Changes []market.ImportChange `json:"changes,omitempty"` // old and new values of the changed listings
+		Notes   []*Localized          `json:"notes,omitempty"`   // other rows that were skipped, and untrusted codes
+		Reused  []*Localized          `json:"reused,omitempty"`  // codes that now name a different product
 	}
 )
 
 // plannedImport is an import command that keeps its report.
 type plannedImport struct {
-	wish.Import
-	out wish.Imported
+	market.Import
+	out market.Imported
 }
 
-func (p *plannedImport) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+func (p *plannedImport) Records(a *command.Author) (all []command.Unsigned, err error) {
 	all, p.out, err = p.Plan(a)
 	return all, err
 }
@@ -60,7 +61,7 @@ func (p *plannedImport) Records(a *wish.Author) (all []wish.Unsigned, err error)
 func (s *Server) importListings(ctx context.Context, q ImportRequest) (out ImportResponse, err error) {
 	p := &plannedImport{Import: q.Import}
 	if !q.Look {
-		_, err = s.node.Do(ctx, p, func(v *desk.View, ids []record.ID, refused error) {
+		_, err = s.node.Do(ctx, p, func(v *view.View, ids []record.ID, refused error) {
 			if refused == nil {
 				out = describeImport(s.presenterOf(v), p.out, ids)
 			}
@@ -68,12 +69,12 @@ func (s *Server) importListings(ctx context.Context, q ImportRequest) (out Impor
 		return out, err
 	}
 	if err = s.node.Try(ctx, p); err == nil {
-		err = s.node.Read(ctx, func(v *desk.View) { out = describeImport(s.presenterOf(v), p.out, nil) })
+		err = s.node.Read(ctx, func(v *view.View) { out = describeImport(s.presenterOf(v), p.out, nil) })
 	}
 	return out, err
 }
 
-func describeImport(pr *Presenter, i wish.Imported, ids []record.ID) ImportResponse {
+func describeImport(pr *Presenter, i market.Imported, ids []record.ID) ImportResponse {
 	out := ImportResponse{
 		IDs: ids, New: nonNil(i.New), Changed: nonNil(i.Changed), Same: len(i.Same), Gone: nonNil(i.Gone),
 		First: []string{},

@@ -5,8 +5,9 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 func listingSubject() subject {
@@ -27,7 +28,7 @@ func listingSubject() subject {
 				}},
 			{name: "comments", title: "Comments", like: commentRow{}, read: commentRows,
 				successor: func(p Predecessor) (l leftItems) {
-					v := &desk.View{State: p.State, Subjects: desk.Subjects}
+					v := &view.View{State: p.State, Subjects: service.Subjects}
 					for _, c := range p.Comments.All() {
 						if _, _, ok := discussedItem(v, c); ok {
 							l.add(false)
@@ -67,9 +68,9 @@ type commentRow struct {
 }
 
 // discussedItem returns what a comment is about. It reports false if that was erased or never existed.
-func discussedItem(v *desk.View, c listing.Comment) (id record.ID, name string, ok bool) {
+func discussedItem(v *view.View, c listing.Comment) (id record.ID, name string, ok bool) {
 	s := v.State
-	id = desk.SubjectOf(s, c)
+	id = decide.SubjectOf(s, c)
 	if l, ok := s.Listings.Get(id); ok {
 		return id, l.Title, true
 	}
@@ -84,7 +85,7 @@ func discussedItem(v *desk.View, c listing.Comment) (id record.ID, name string, 
 }
 
 func commentRows(pr *Presenter, p *rowPage) error {
-	h, proposed := pr.Coop.History(), facts.ProposalsByText(pr.View)
+	h, proposed := pr.Coop.History(), decide.ProposalsByText(pr.View)
 	causalOrder := func(c listing.Comment) int64 {
 		ref, _ := h.Find(c.ID)
 		return -int64(h.At(ref).Depth)

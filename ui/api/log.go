@@ -11,7 +11,11 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/service/computer"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
+	"coop/node/view"
 )
 
 type (
@@ -67,14 +71,14 @@ type (
 
 func listRecords(pr *Presenter, q LogRequest) (LogResponse, error) {
 	most := pageSize(q.Limit)
-	out := LogResponse{Entries: convertAll(pr.Log(q.After, most), pr.logEntry)}
+	out := LogResponse{Entries: convertAll(service.Log(pr.View, q.After, most), pr.logEntry)}
 	if n := len(out.Entries); n == most && out.Entries[n-1].Place < pr.Coop.History().Len() {
 		out.Next = out.Entries[n-1].Place
 	}
 	return out, nil
 }
 
-func (pr *Presenter) logEntry(e desk.Entry) LogEntry {
+func (pr *Presenter) logEntry(e service.Entry) LogEntry {
 	shown := LogEntry{Place: e.Place, ID: e.ID, Kind: e.Kind, Time: e.Time.UTC(), Committed: e.Committed,
 		Problem: pr.describeRejection(e.Problem)}
 	if shown.Author, shown.Device = pr.ownerOf(e.Device); e.Author != (record.ID{}) {
@@ -90,11 +94,11 @@ func getRecord(pr *Presenter, q IDRequest) (RecordResponse, error) {
 	if err != nil {
 		return RecordResponse{}, err
 	}
-	reach := pr.ReachOf(id)
-	signed := pr.SignedRecord([]record.ID{id})[0]
+	reach := peers.ReachOf(pr.View, id)
+	signed := computer.SignedRecord(pr.View, []record.ID{id})[0]
 	out := RecordResponse{
 		Signed: pr.signedRecord(signed), Depth: signed.Depth, Previous: idOf(signed.Prev),
-		Parents: nonNil(signed.Parents), Fields: []Field{}, Waits: pr.localize(pr.WaitsFor(id)),
+		Parents: nonNil(signed.Parents), Fields: []Field{}, Waits: pr.localize(tellers.WaitsFor(pr.View, id)),
 		HeldBy: pr.whos(reach.Held), Unknown: pr.whos(reach.Unknown), Tellers: []Who{},
 		Archives: pr.whos(reach.Archives),
 	}
@@ -109,7 +113,7 @@ func getRecord(pr *Presenter, q IDRequest) (RecordResponse, error) {
 // is the record that ended the tied poll. Unlike [RecordRoute], it does not name the holders, who may be many.
 func (pr *Presenter) Provenance(proposal record.ID) (_ Signed, holders int) {
 	id := pr.State.Proposals.PollOf(proposal).Began
-	return pr.signedRecord(pr.SignedRecord([]record.ID{id})[0]), len(pr.ReachOf(id).Held)
+	return pr.signedRecord(computer.SignedRecord(pr.View, []record.ID{id})[0]), len(peers.ReachOf(pr.View, id).Held)
 }
 
 func (pr *Presenter) field(f coop.Field) Field {
@@ -148,7 +152,7 @@ func (s *Server) follow(ctx context.Context, q FollowRequest, send func([]LogEnt
 	}
 	for t := (logCursor{after: q.After}); ; {
 		var rows []LogEntry
-		err := s.node.Read(ctx, func(v *desk.View) {
+		err := s.node.Read(ctx, func(v *view.View) {
 			if v.State != nil && v.Known {
 				rows = s.presenterOf(v).unsentEntries(&t)
 			}
@@ -183,10 +187,10 @@ func (pr *Presenter) unsentEntries(t *logCursor) (rows []LogEntry) {
 		if len(rows) == PageMost || !final(place) {
 			return false
 		}
-		rows = append(rows, pr.logEntry(pr.Log(place-1, 1)[0]))
+		rows = append(rows, pr.logEntry(service.Log(pr.View, place-1, 1)[0]))
 		return true
 	})
-	for _, e := range pr.Log(t.after, PageMost-len(rows)) {
+	for _, e := range service.Log(pr.View, t.after, PageMost-len(rows)) {
 		rows, t.after = append(rows, pr.logEntry(e)), e.Place
 		if !e.Committed {
 			t.unconfirmed = append(t.unconfirmed, e.Place)

@@ -6,8 +6,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // TestFollowerGetsArrivalAndCommit checks that a follower gets a record on arrival and again when it is committed, also
@@ -21,15 +21,15 @@ func TestFollowerGetsArrivalAndCommit(t *testing.T) {
 	}
 	bo := nodetest.Join(t, street, code.Code, "Bo")
 	street.Meet(ana, bo)
-	bo.Await("joined", func(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} })
+	bo.Await("joined", func(v *view.View) bool { return v.Joined && v.Me.ID != record.ID{} })
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
-	id := bo.Does(wish.Request{Who: "Ana", Amount: "1"})
+	id := bo.Does(payments.Request{Who: "Ana", Amount: "1"})
 	held := bo.See().State.Records
 	before, since := &logCursor{after: held - 1}, &logCursor{after: held}
 	hears := func(when string, of *logCursor, want ...bool) {
 		t.Helper()
-		committed := nodetest.Ask(bo, func(v *desk.View) (committed []bool) {
+		committed := nodetest.Ask(bo, func(v *view.View) (committed []bool) {
 			for _, e := range NewPresenter(v, defaultSpeaker).unsentEntries(of) {
 				if e.ID == id {
 					committed = append(committed, e.Committed)
@@ -45,7 +45,7 @@ func TestFollowerGetsArrivalAndCommit(t *testing.T) {
 	hears("nothing is new", before)
 	hears("it is known", since)
 	street.Meet(ana, bo)
-	bo.Await("in the minutes", func(v *desk.View) bool { return v.State.InLog(id) })
+	bo.Await("in the minutes", func(v *view.View) bool { return v.State.InLog(id) })
 	hears("it is final", before, true)
 	hears("what was known is final", since, true)
 	hears("nothing is new again", since)

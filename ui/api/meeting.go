@@ -10,7 +10,8 @@ import (
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api/internal/mdfile"
 )
 
@@ -112,7 +113,7 @@ type (
 
 func listMeetings(pr *Presenter, q MeetingsRequest) (out MeetingsResponse, err error) {
 	latest := func(a, b meeting.Meeting) int { return cmp.Or(cmp.Compare(b.Start, a.Start), a.ID.Compare(b.ID)) }
-	page, err := newPager(q.Page, latest, findIn(pr, desk.FindMeeting))
+	page, err := newPager(q.Page, latest, findIn(pr, decide.FindMeeting))
 	if err != nil {
 		return out, err
 	}
@@ -125,7 +126,7 @@ func listMeetings(pr *Presenter, q MeetingsRequest) (out MeetingsResponse, err e
 
 func (pr *Presenter) meetingSummary(m meeting.Meeting) MeetingSummary {
 	out := MeetingSummary{ID: m.ID, Title: m.Title, Start: *timeOf(m.Start), Place: m.Place, Status: "upcoming"}
-	out.End, out.Board = *timeOf(pr.MeetingEnd(m)), pr.State.Proposals.BoardOfMeeting(m.ID)
+	out.End, out.Board = *timeOf(decide.MeetingEnd(pr.View, m)), pr.State.Proposals.BoardOfMeeting(m.ID)
 	switch {
 	case m.Cancelled:
 		out.Status = "cancelled"
@@ -167,7 +168,7 @@ func (pr *Presenter) MeetingOutline(q IDRequest) (Meeting, error) {
 
 // ProposalTotals is like [ProposalRoute] without the list of votes and the discussion.
 func (pr *Presenter) ProposalTotals(q IDRequest) (Proposal, error) {
-	p, err := desk.FindProposal(pr.State, q.ID)
+	p, err := view.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return Proposal{}, err
 	}
@@ -175,7 +176,7 @@ func (pr *Presenter) ProposalTotals(q IDRequest) (Proposal, error) {
 }
 
 func describeMeeting(pr *Presenter, q IDRequest, describe func(proposal.Proposal) Proposal) (Meeting, error) {
-	m, err := desk.FindMeeting(pr.State, q.ID)
+	m, err := decide.FindMeeting(pr.State, q.ID)
 	if err != nil {
 		return Meeting{}, err
 	}
@@ -226,8 +227,8 @@ func fillMeetingTexts(pr *Presenter, out *Meeting, m meeting.Meeting) {
 	if !m.Final {
 		current.Doc, current.Version = m.Doc, pr.Coop.Library().Version(m.Doc)
 	}
-	agenda, noAgenda := pr.MeetingText(m.Doc, m.Agenda)
-	text, noText := pr.MeetingText(current.Doc, current.Version)
+	agenda, noAgenda := decide.MeetingText(pr.View, m.Doc, m.Agenda)
+	text, noText := decide.MeetingText(pr.View, current.Doc, current.Version)
 	out.Agenda, out.Text, out.Version = agenda, text, append([]record.ID{}, current.Version...)
 	if err := cmp.Or(noAgenda, noText); err != nil {
 		out.Unread = pr.localize(reason.Of(err))
@@ -252,7 +253,7 @@ func fillMeetingTexts(pr *Presenter, out *Meeting, m meeting.Meeting) {
 }
 
 func fillAttendance(pr *Presenter, out *Meeting, m meeting.Meeting) {
-	present := pr.PresentAt(m)
+	present := decide.PresentAt(pr.View, m)
 	out.Attendees = pr.whosByName(pr.State.Meetings.Attendees(m.ID))
 	out.Proxies = pr.State.Proposals.ProxyLimit(pr.State.People, m.ID) > 0 && out.Board == ""
 	if !m.Final {
@@ -279,11 +280,12 @@ func meetingActions(pr *Presenter, m meeting.Meeting) []string {
 	attends, organises := pr.State.Meetings.Attends(m.ID, pr.Me.ID), m.MayOrganise(pr.State.People, pr.Me)
 	people, polls := pr.State.People, pr.State.Proposals
 	for action, allowed := range map[string]bool{
-		"attend": !attends && pr.TakesAttendance(m), "withdraw": attends,
+		"attend": !attends && decide.TakesAttendance(pr.View, m), "withdraw": attends,
 		"sign":    m.Signs(pr.Me.ID) && pr.Now.UnixMilli() >= m.Start,
 		"appoint": organises, "cancel": organises && len(m.Signatures) == 0 && !polls.WasHeld(m.ID),
 		"move": m.MayMove(people, pr.Me) && len(m.Signatures) == 0,
-		"list": pr.TakesAttendance(m) && pr.Me.Holds(member.Scrutineer) && polls.BoardOfMeeting(m.ID) == "",
+		"list": decide.TakesAttendance(pr.View, m) && pr.Me.Holds(member.Scrutineer) &&
+			polls.BoardOfMeeting(m.ID) == "",
 	} {
 		if allowed {
 			actions = append(actions, action)

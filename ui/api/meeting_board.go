@@ -6,7 +6,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/decide"
 )
 
 // votesCorrectable reports whether a board's officers have recorded its votes, and can still correct them.
@@ -21,10 +21,10 @@ func (i itemView) fillDirectorVotes(out *AgendaItem) {
 		marks := widenMarks(vote.Marks)
 		return DirectorVote{i.optionalWho(vote.Director), marks, i.ballotText(i.poll.Type, marks), vote.Reason}
 	}
-	if request, votes := desk.VotesToConfirm(i.item, i.Me.ID); len(votes) > 0 {
+	if request, votes := decide.VotesToConfirm(i.item, i.Me.ID); len(votes) > 0 {
 		out.VotesWaiting, out.VotesRecord = appendEach(nil, votes, describe), &request
 	}
-	out.CastingWaiting = desk.CastingToConfirm(i.item, i.Me.ID)
+	out.CastingWaiting = decide.CastingToConfirm(i.item, i.Me.ID)
 	if i.votesCorrectable() {
 		agreed := proposal.SignedBody[proposal.ConclusionBody](i.item.Close.Body)
 		out.VotesRecorded = appendEach(nil, agreed.Votes, describe)

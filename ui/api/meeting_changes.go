@@ -6,6 +6,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/record"
 	"coop/crdt/rules/meeting"
+	"coop/node/service/decide"
 )
 
 // MinutesChanges says how a meeting's minutes differ from those that an officer has signed.
@@ -17,7 +18,7 @@ type MinutesChanges struct {
 
 // changesSince compares what s has signed with a text and a list. It returns nil if the signed text cannot be read.
 func (pr *Presenter) changesSince(s meeting.Signature, text string, present []record.ID) *MinutesChanges {
-	signed, err := pr.MeetingText(s.Doc, s.Version)
+	signed, err := decide.MeetingText(pr.View, s.Doc, s.Version)
 	if err != nil {
 		return nil
 	}

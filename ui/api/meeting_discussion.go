@@ -5,7 +5,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 type (
@@ -29,19 +30,19 @@ type (
 // commentLinks returns the links of a comment, or nil if it has none.
 func commentLinks(pr *Presenter, c listing.Comment) *CommentLinks {
 	var out CommentLinks
-	if id, isReply := pr.Answered(c); isReply {
+	if id, isReply := decide.Answered(pr.View, c); isReply {
 		out.ReplyTo = &id
 		if parent, ok := pr.State.Comments.Get(id); ok {
 			out.Answers = new(pr.who(parent.Owner))
 		}
 	}
-	for _, id := range desk.Mentioned(c.Text) {
+	for _, id := range view.Mentioned(c.Text) {
 		if pr.State.People.Members.Has(id) && !pr.isHidden(c.ID, c.Owner) {
 			out.Mentions = append(out.Mentions, pr.who(id))
 		}
 	}
-	reactions := pr.Reactions(c.ID)
-	for _, e := range desk.Emojis {
+	reactions := decide.Reactions(pr.View, c.ID)
+	for _, e := range decide.Emojis {
 		if people := reactions[e.Symbol]; len(people) > 0 {
 			out.Reactions = append(out.Reactions, Reaction{
 				Name: e.Name, Emoji: e.Symbol, Who: pr.whosByName(people), Mine: slices.Contains(people, pr.Me.ID),

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"coop/node/service/decide"
 	"coop/ui/api/internal/ical"
 )
 
@@ -14,14 +15,14 @@ func writeMeetingEvents(w *ical.Writer, pr *Presenter) {
 		if start.Before(w.Oldest()) {
 			break
 		}
-		agenda, _ := pr.MeetingText(m.Doc, m.Agenda) // the date is still useful without it
+		agenda, _ := decide.MeetingText(pr.View, m.Doc, m.Agenda) // the date is still useful without it
 		more := []string{"DESCRIPTION:" + ical.Text(agenda), "LOCATION:" + ical.Text(m.Place)}
 		a, _ := pr.State.Proposals.Assemblies.Get(m.ID)
 		changes := max(0, len(a.Notices)-1)
 		if m.Cancelled {
 			more, changes = append(more, "STATUS:CANCELLED"), changes+1
 		}
-		more = append(more, "SEQUENCE:"+strconv.Itoa(changes), ical.Moment("DTEND", pr.MeetingEnd(m)))
+		more = append(more, "SEQUENCE:"+strconv.Itoa(changes), ical.Moment("DTEND", decide.MeetingEnd(pr.View, m)))
 		w.Event("meeting", m.ID, "DTSTART:"+start.Format(ical.TimeFormat), m.Title, more...)
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
+	"coop/node/service/decide"
 	"coop/ui/words"
 )
 
@@ -67,7 +67,7 @@ type (
 )
 
 func getMeetingEvidence(pr *Presenter, q MeetingEvidenceRequest) (EvidenceResponse, error) {
-	m, err := desk.FindMeeting(pr.State, q.ID)
+	m, err := decide.FindMeeting(pr.State, q.ID)
 	if err != nil {
 		return EvidenceResponse{}, err
 	}
@@ -91,7 +91,7 @@ func evidenceOfMeeting(pr *Presenter, m meeting.Meeting, n int) []byte {
 }
 
 func getMeetingMinutes(pr *Presenter, q IDRequest) (MeetingMinutes, error) {
-	m, err := desk.FindMeeting(pr.State, q.ID)
+	m, err := decide.FindMeeting(pr.State, q.ID)
 	if err != nil {
 		return MeetingMinutes{}, err
 	}

@@ -11,7 +11,8 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
 	"coop/internal/alphabet"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api/internal/mdfile"
 )
 
@@ -87,8 +88,8 @@ func (pr *Presenter) originalWording(p proposal.Proposal) string {
 	if title := proposal.SignedBody[proposal.PollBody](pr.Load(ref).Body).Title; title != p.Title {
 		parts = append(parts, title)
 	}
-	now, _ := desk.TextOf(pr.Coop, p) // one that cannot be read is left out
-	if text, _ := pr.TextOfRevision(p, 1); text != now {
+	now, _ := view.TextOf(pr.Coop, p) // one that cannot be read is left out
+	if text, _ := decide.TextOfRevision(pr.View, p, 1); text != now {
 		parts = append(parts, cmp.Or(strings.Join(strings.Fields(mdfile.Visible(text)), " "), "–"))
 	}
 	item, _ := pr.State.Proposals.Items.Get(p.ID)

@@ -8,7 +8,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 type (
@@ -49,15 +50,15 @@ type (
 // decidedProposal is a passed proposal with its outcome.
 type decidedProposal struct {
 	proposal.Proposal
-	outcome desk.Outcome
+	outcome decide.Outcome
 }
 
 func (pr *Presenter) findDecided(typed string) (decidedProposal, error) {
-	p, err := desk.FindProposal(pr.State, typed)
+	p, err := view.FindProposal(pr.State, typed)
 	if err == nil && p.Status != proposal.StatusPassed {
 		err = reason.New("outcome/not-passed")
 	}
-	return decidedProposal{p, pr.OutcomeOf(p)}, err
+	return decidedProposal{p, decide.OutcomeOf(pr.View, p)}, err
 }
 
 func getOutcome(pr *Presenter, q IDRequest) (Outcome, error) {
@@ -85,7 +86,7 @@ func listOutcomes(pr *Presenter, q OutcomesRequest) (out OutcomesResponse, err e
 		if p.Status != proposal.StatusPassed {
 			continue
 		}
-		if o := pr.OutcomeOf(p); len(o.Reports) > 0 || len(pr.State.Meetings.Assignees(p.ID)) > 0 {
+		if o := decide.OutcomeOf(pr.View, p); len(o.Reports) > 0 || len(pr.State.Meetings.Assignees(p.ID)) > 0 {
 			page.offer(decidedProposal{p, o})
 		}
 	}

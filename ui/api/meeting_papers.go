@@ -10,7 +10,8 @@ import (
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api/internal/mdfile"
 	"coop/ui/words"
 )
@@ -46,7 +47,7 @@ func (f PaperForm) withText() PaperForm {
 }
 
 func getBallotPaper(pr *Presenter, q IDRequest) (out PaperForm, err error) {
-	p, err := desk.FindProposal(pr.State, q.ID)
+	p, err := view.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
@@ -61,7 +62,7 @@ func getBallotPaper(pr *Presenter, q IDRequest) (out PaperForm, err error) {
 	shown := pr.proposalWithoutVotes(p)
 	out = newPaperForm(pr, m, reason.New("paper/ballot", shown.DisplayTitle))
 	if shown.Item != nil && shown.Item.Amends != nil {
-		text, _ := desk.TextOf(pr.Coop, p) // one that cannot be read is left out
+		text, _ := view.TextOf(pr.Coop, p) // one that cannot be read is left out
 		out.Lines = append(out.Lines, pr.label(reason.New("room/label-mover"))+": "+shown.Author.Name)
 		out.Lines = append(out.Lines, strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })...)
 	}
@@ -125,7 +126,7 @@ func (p Proposal) boxLabel(option int) string {
 }
 
 func getProxyForm(pr *Presenter, q IDRequest) (out PaperForm, err error) {
-	m, err := desk.FindMeeting(pr.State, q.ID)
+	m, err := decide.FindMeeting(pr.State, q.ID)
 	if err == nil {
 		_, err = pr.State.Meetings.FindOpen(m.ID)
 	}

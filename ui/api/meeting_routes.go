@@ -1,19 +1,20 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/decide"
 
 // meetingCommands lists the commands for meetings, discussions and outcomes.
 var meetingCommands = []CommandSpec{
-	declareCommand[wish.CallMeeting]("call-meeting", "give notice of a meeting, with its agenda"),
-	declareCommand[wish.AttendMeeting]("attend-meeting", "record or withdraw the user's attendance at a meeting"),
-	declareCommand[wish.AppointOfficers]("appoint-officers", "replace the chair or the secretary of a meeting"),
-	declareCommand[wish.CancelMeeting]("cancel-meeting", "cancel a meeting, as its caller"),
-	declareCommand[wish.WriteMinutes]("write-minutes", "replace the text of the minutes of a meeting"),
-	declareCommand[wish.SignMinutes]("sign-minutes", "sign the minutes of a meeting, as its chair or secretary"),
-	declareCommand[wish.CorrectMinutes]("correct-minutes", "add a dated correction to the signed minutes of a meeting"),
-	declareCommand[wish.Reply]("reply", "reply to a comment"),
-	declareCommand[wish.React]("react", "set or remove the user's reaction to a comment"),
-	declareCommand[wish.ReportOutcome]("report-outcome", "report how far a decision has been carried out"),
+	declareCommand[decide.CallMeeting]("call-meeting", "give notice of a meeting, with its agenda"),
+	declareCommand[decide.AttendMeeting]("attend-meeting", "record or withdraw the user's attendance at a meeting"),
+	declareCommand[decide.AppointOfficers]("appoint-officers", "replace the chair or the secretary of a meeting"),
+	declareCommand[decide.CancelMeeting]("cancel-meeting", "cancel a meeting, as its caller"),
+	declareCommand[decide.WriteMinutes]("write-minutes", "replace the text of the minutes of a meeting"),
+	declareCommand[decide.SignMinutes]("sign-minutes", "sign the minutes of a meeting, as its chair or secretary"),
+	declareCommand[decide.CorrectMinutes]("correct-minutes",
+		"add a dated correction to the signed minutes of a meeting"),
+	declareCommand[decide.Reply]("reply", "reply to a comment"),
+	declareCommand[decide.React]("react", "set or remove the user's reaction to a comment"),
+	declareCommand[decide.ReportOutcome]("report-outcome", "report how far a decision has been carried out"),
 }
 
 // The endpoints for meetings and outcomes, other than commands.

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/meeting"
+	"coop/node/service/decide"
 )
 
 // searchMeetings yields the meetings that have all the words, latest first.
@@ -28,7 +29,7 @@ func searchedTexts(pr *Presenter, m meeting.Meeting) []string {
 		if draft, ok := pr.State.Texts.Get(doc); ok && slices.Equal(version, pr.Coop.Library().Version(doc)) {
 			return draft.Text // which saves replaying its edits
 		}
-		text, _ := pr.MeetingText(doc, version) // an unreadable text matches nothing
+		text, _ := decide.MeetingText(pr.View, doc, version) // an unreadable text matches nothing
 		return text
 	}
 	minutes, _ := m.Latest()

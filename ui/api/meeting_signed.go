@@ -13,7 +13,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -97,7 +99,7 @@ func (p *committedPoll) dateStatus(then *Presenter) {
 	p.part.Facts = slices.DeleteFunc(p.part.Facts, func(f MinutesFact) bool { return f.Label == then.label(label) })
 	if p.item.Stage == "counted" {
 		row, _ := then.State.Proposals.Proposals.Get(p.id)
-		_, closing, _ := then.ItemTimes(row)
+		_, closing, _ := decide.ItemTimes(then.View, row)
 		addMinutesFact(then, &p.part, label, then.label(reason.New("room/was-provisional", then.dateAndTime(closing))))
 	}
 }
@@ -191,8 +193,8 @@ func minutesAt(pr *Presenter, past *coop.Past, id record.ID, signatures ...recor
 	if err := past.Recall(pr.Coop, signatures...); err != nil {
 		return minutesCopy{}, err
 	}
-	v := &desk.View{
-		Subjects: desk.Subjects, Coop: past.Coop, State: past.State(), Load: past.Record,
+	v := &view.View{
+		Subjects: service.Subjects, Coop: past.Coop, State: past.State(), Load: past.Record,
 		Now: time.UnixMilli(pr.recordTime(signatures[len(signatures)-1])),
 	}
 	v.HasPhoto = func(record.ID) bool { return false }

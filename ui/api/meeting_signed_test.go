@@ -10,7 +10,8 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -35,7 +36,7 @@ func TestSignedMinutesNeverChange(t *testing.T) {
 			if _, _, err := c.Add(r); err != nil {
 				t.Fatal(err)
 			}
-			v := &desk.View{Subjects: desk.Subjects, Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
+			v := &view.View{Subjects: service.Subjects, Coop: c, State: c.State(), Load: c.Record, Now: time.UnixMilli(r.Time).AddDate(0, 0, int(i))}
 			v.Known = true
 			for id, m := range v.State.Meetings.Meetings.All() {
 				if !m.Final {

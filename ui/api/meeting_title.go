@@ -3,15 +3,16 @@ package api
 import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/ui/words"
 )
 
 // retitledAmendment amends a motion at its meeting. If its title is automatic and was left as it is, the title
 // follows the new amounts.
-type retitledAmendment struct{ wish.AmendItem }
+type retitledAmendment struct{ decide.AmendItem }
 
-func (cmd retitledAmendment) Records(a *wish.Author) ([]wish.Unsigned, error) {
+func (cmd retitledAmendment) Records(a *command.Author) ([]command.Unsigned, error) {
 	all, err := cmd.AmendItem.Records(a)
 	if err != nil {
 		return nil, err

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
+	"coop/node/service/decide"
 )
 
 type (
@@ -199,7 +200,7 @@ func describeItem(pr *Presenter, shown *Proposal, p proposal.Proposal) *AgendaIt
 	case stage == "waiting": // a meeting may run late
 		shown.Over = false
 	case stage == "counted" || stage == "voting":
-		_, closing, _ := pr.ItemTimes(p)
+		_, closing, _ := decide.ItemTimes(pr.View, p)
 		shown.ClosesAt, shown.Over = new(closing.UTC()), !pr.Now.Before(closing)
 	case stage == "closing" && shown.Mine != nil:
 		shown.Mine.Asked, shown.Mine.NoVote = false, pr.localize(reason.New("room/concluded"))
@@ -222,7 +223,7 @@ func (i itemView) fillPreview(out *AgendaItem, m meeting.Meeting) {
 	if !i.inTasks {
 		out.IfEnded = i.localize(i.outcome(out.Quorum))
 	}
-	for _, id := range i.PresentAt(m) {
+	for _, id := range decide.PresentAt(i.Presenter.View, m) {
 		if _, found := slices.BinarySearchFunc(i.State.People.VotersWithoutDevice(), id, record.ID.Compare); found &&
 			out.AppOnly == nil {
 			out.WithoutDevice = append(out.WithoutDevice, i.who(id))
@@ -248,7 +249,7 @@ func (i itemView) stage() (stage string, next *reason.Reason) {
 	case i.p.Status != proposal.StatusOpen:
 		return "ended", nil
 	}
-	noticeEnd, closing, requested := i.ItemTimes(i.p)
+	noticeEnd, closing, requested := decide.ItemTimes(i.Presenter.View, i.p)
 	switch s := i.State.Proposals; {
 	case i.poll.Procedure.InRoom && i.item.Demanded != record.ID{}:
 		return "counted", reason.New("room/next-refer", i.dateAndTime(closing), s.DemandsToRefer(i.p))
@@ -258,7 +259,7 @@ func (i itemView) stage() (stage string, next *reason.Reason) {
 		return "counted", reason.New("room/next-demands", i.dateAndTime(closing), i.item.DemandsNeeded)
 	case i.isSealed(i.poll) && !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", nil // see [SecretPoll.Progress]
-	case i.VotingStopped(i.p) || !i.State.Proposals.Unclosed(i.p.ID):
+	case decide.VotingStopped(i.Presenter.View, i.p) || !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", reason.New("room/next-tellers")
 	case i.unconfirmed():
 		signed := len(s.Supporters(i.State.People, i.p))
@@ -430,7 +431,7 @@ func (i itemView) fillProxies(out *AgendaItem) {
 		_, proxies = s.Forecast(i.State.People, i.p)
 	}
 	if out.Outcome == nil && !i.poll.Procedure.Secret { // see [SecretPoll.Ballots]
-		for _, grantor := range i.Represented(i.p) {
+		for _, grantor := range decide.Represented(i.Presenter.View, i.p) {
 			out.Grantors = append(out.Grantors, i.who(grantor))
 			proxies = append(proxies, proposal.Proxy{Voter: grantor, Holder: i.Me.ID})
 		}
@@ -452,7 +453,8 @@ func (i itemView) actions(out *AgendaItem) []string {
 	me := i.Me.ID
 	m, _ := i.State.Meetings.Meetings.Get(i.poll.Meeting)
 	sitting, waiting := out.Meeting.Status == "unsigned", out.Stage == "waiting"
-	presides, nominations := sitting && waiting && m.Signs(me), s.TakesNominations(i.p) && !i.VotingStopped(i.p)
+	presides, nominations := sitting && waiting && m.Signs(me),
+		s.TakesNominations(i.p) && !decide.VotingStopped(i.Presenter.View, i.p)
 	counts := sitting && ((waiting && !i.item.Concluded() && out.AppOnly == nil) || out.Stage == "counted") &&
 		i.item.Demanded == record.ID{} && s.CheckScrutineer(people, me, i.p) == nil
 	if i.poll.Declared.Applies {

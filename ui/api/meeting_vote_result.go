@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
+	"coop/node/service/decide"
 )
 
 // ResultDate returns the date that people know a decision by: that of its meeting if the room decided it, and
@@ -96,7 +97,7 @@ func (i itemView) fillResults(out *AgendaItem, m meeting.Meeting) {
 	s, pair := i.State.Proposals, i.item.Count
 	if pair.Agreed() {
 		out.Count = new(i.describeResult(pair.Record, pair.Body, pair.Signers))
-		out.Doubts = appendEach(nil, i.ResultDoubts(&i.State.Acts, i.p.ID), i.localize)
+		out.Doubts = appendEach(nil, decide.ResultDoubts(i.Presenter.View, &i.State.Acts, i.p.ID), i.localize)
 	}
 	if !s.Unclosed(i.p.ID) && !s.Shelved(i.p) {
 		return
@@ -142,7 +143,8 @@ func (i itemView) describeResult(id record.ID, body []byte, signers []record.ID)
 		out.Declares = i.localize(i.secondRound(widenMarks(r.Winners), widenMarks(r.Tied)))
 	}
 	if !sameWording {
-		text, _ := i.MeetingText(r.Wording.Doc, r.Wording.Version) // the title and the amounts remain
+		// the title and the amounts remain
+		text, _ := decide.MeetingText(i.Presenter.View, r.Wording.Doc, r.Wording.Version)
 		out.Wording = r.Wording.Title + "\n\n" + text
 		for n, amount := range r.Wording.Amounts {
 			if e := i.p.Effects[n]; amount > 0 || e.Kind == proposal.EffectBudget {

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/decide"
 )
 
 // fillWarnings adds what people should know before their next step on an open item.
@@ -24,7 +24,7 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 		out.Cautions = appendEach(out.Cautions, i.olderRuleCautions(out, countable), i.localize)
 		return
 	}
-	floor := i.FloorTextOf(&i.State.Acts, i.p)
+	floor := decide.FloorTextOf(i.Presenter.View, &i.State.Acts, i.p)
 	warn := func(applies bool, what *reason.Reason) {
 		if applies {
 			out.Warnings = append(out.Warnings, i.localize(what))
@@ -41,18 +41,18 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 		warn(q.Needed > len(i.p.Voters), reason.New("room/needs-witnesses", len(i.p.Voters), q.Needed))
 	}
 	warn(s.Superseded(i.poll), reason.New("room/superseded"))
-	for _, lowered := range i.AmountsStillNamed(i.p) {
+	for _, lowered := range decide.AmountsStillNamed(i.Presenter.View, i.p) {
 		warn(!i.item.Concluded(), reason.New("room/old-amount", lowered))
 	}
 	for _, signed := range i.item.Count.Waiting {
-		was, now := desk.CorrectedAttendance(i.item, signed.Body)
+		was, now := decide.CorrectedAttendance(i.item, signed.Body)
 		warn(was != now, reason.New("room/list-changes", was, now))
 	}
 	out.Warnings = appendEach(out.Warnings, i.secondSeats(), i.localize)
 	out.Warnings = appendEach(out.Warnings, i.signatureWarnings(), i.localize)
 	out.AmendedText, out.NeedsAmounts = floor.Text, floor.NeedsAmounts
 	out.Unfixed = countable && !i.poll.Procedure.Secret && !i.poll.Conduct.NoticeRun && !i.item.Count.Agreed() &&
-		!i.BeforeNotice(i.p)
+		!decide.BeforeNotice(i.Presenter.View, i.p)
 	if slices.Contains(out.Actions, "count") {
 		n, inRoom := s.AppVoters(i.State.People, i.p)
 		out.AppBallots, out.VotedInApp = n, i.whosByName(inRoom)
@@ -64,7 +64,7 @@ func (i itemView) fillWarnings(out *AgendaItem) {
 func (i itemView) fillWordingDoubts(out *AgendaItem) {
 	s := i.State.Proposals
 	motion := cmp.Or(s.AmendedBy(i.p.ID), i.p.ID)
-	doubts := i.WordingDoubts(i.p)
+	doubts := decide.WordingDoubts(i.Presenter.View, i.p)
 	out.Doubts = appendEach(out.Doubts, doubts, i.localize)
 	item, _ := s.Items.Get(motion)
 	if doubts == nil || !s.Unclosed(motion) {

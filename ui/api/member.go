@@ -8,7 +8,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/peers"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -134,13 +136,13 @@ func (pr *Presenter) newPeoplePager(q Page) (*pager[member.Member], error) {
 	byName := words.Order()
 	order := func(a, b member.Member) int { return cmp.Or(byName(a.Name, b.Name), a.ID.Compare(b.ID)) }
 	return newPager(q, order, func(typed string) (member.Member, error) {
-		id, err := desk.FindAccount(pr.State, typed) // this also finds awaited people
-		return member.Member{ID: id, Name: desk.NameOf(pr.State, id)}, err
+		id, err := view.FindAccount(pr.State, typed) // this also finds awaited people
+		return member.Member{ID: id, Name: view.NameOf(pr.State, id)}, err
 	})
 }
 
 func getMember(pr *Presenter, q WhoRequest) (Member, error) {
-	m, err := desk.FindMember(pr.State, q.Who)
+	m, err := view.FindMember(pr.State, q.Who)
 	if err != nil {
 		return Member{}, err
 	}
@@ -150,7 +152,10 @@ func getMember(pr *Presenter, q WhoRequest) (Member, error) {
 	for _, c := range pr.State.People.Register.All() {
 		if c.Member == m.ID {
 			out.Became = append(out.Became,
-				Became{c.Status.String(), timeOf(pr.recordTime(c.Act)), c.Act, pr.decision(c.Decision), pr.CauseOf(c)})
+				Became{
+					c.Status.String(), timeOf(pr.recordTime(c.Act)), c.Act, pr.decision(c.Decision),
+					people.CauseOf(pr.View, c),
+				})
 		}
 	}
 	return out, nil
@@ -173,7 +178,7 @@ func (pr *Presenter) member(m member.Member) Member {
 		out.Sponsor = &sponsor
 	}
 	out.Since = timeOf(m.Since)
-	out.Cause = pr.CauseOfStatus(m)
+	out.Cause = people.CauseOfStatus(pr.View, m)
 	if pr.State.People.HasLeft(m) {
 		out.Owes = pr.debtsOf(m.ID)
 	}
@@ -188,7 +193,7 @@ func (pr *Presenter) member(m member.Member) Member {
 		out.Teller = out.Teller || d.Teller
 		out.Devices = append(out.Devices, d)
 	}
-	if heard := pr.Heard(m); !heard.IsZero() {
+	if heard := peers.Heard(pr.View, m); !heard.IsZero() {
 		out.Heard = timeOf(heard.UnixMilli())
 	}
 	return out
@@ -198,7 +203,7 @@ func (pr *Presenter) debtsOf(id record.ID) (all []Amount) {
 	if !pr.SeesBalance(id) {
 		return nil
 	}
-	for _, a := range desk.Owes(pr.State, id) {
+	for _, a := range view.Owes(pr.State, id) {
 		all = append(all, pr.amountOf(a.N, a.Unit))
 	}
 	return all

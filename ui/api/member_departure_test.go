@@ -8,27 +8,29 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
 func TestDeathIsRecordedInACoopOfTwo(t *testing.T) {
 	tier.Long(t)
 	k := newBookkeeping(t)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Other: "Bo"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "70", Other: "Bo"})
 	k.bo.Close()
-	k.ana.Refuses(wish.ChangeMember{Who: "Bo", What: "died"}, "deviceless/has-device")
-	k.ana.Refuses(wish.OpenProposal{Title: "Bo", Effects: []string{"departed:Bo,vanished"}}, "departure/cause")
-	k.ana.Refuses(wish.OpenProposal{Title: "Bo", Effects: []string{"end-membership:Bo,died"}}, "member/few-decided")
+	k.ana.Refuses(people.ChangeMember{Who: "Bo", What: "died"}, "deviceless/has-device")
+	k.ana.Refuses(decide.OpenProposal{Title: "Bo", Effects: []string{"departed:Bo,vanished"}}, "departure/cause")
+	k.ana.Refuses(decide.OpenProposal{Title: "Bo", Effects: []string{"end-membership:Bo,died"}}, "member/few-decided")
 	nodetest.Decide([]string{"departed:Bo,died"}, k.ana.House)
 	k.ana.Sleep(31 * 24 * time.Hour)
 	if err := k.ana.ClockOK(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	k.ana.Await("the wait for Bo", func(v *desk.View) bool { return len(v.OpenProposals()) == 1 })
-	k.ana.Does(wish.CloseProposal{Proposal: k.ana.See().OpenProposals()[0].ID.String()})
-	k.ana.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+	k.ana.Await("the wait for Bo", func(v *view.View) bool { return len(v.OpenProposals()) == 1 })
+	k.ana.Does(decide.CloseProposal{Proposal: k.ana.See().OpenProposals()[0].ID.String()})
+	k.ana.Await("the result", func(v *view.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 
 	var register []string
 	for _, p := range askBank(k.ana, api.RegisterRoute, api.RegisterRequest{}).People {
@@ -47,15 +49,15 @@ func TestLeaversCreditIsPaidOutWithoutAVote(t *testing.T) {
 	chi := nodetest.Join(t, k.ana.street, k.ana.Code(0), "Chi")
 	k.ana.street.Meet(k.ana.House, k.bo.House, chi)
 	chi.Await("joined", nodetest.Joined)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Other: "Chi"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "70", Other: "Chi"})
 	nodetest.AwaitSame(k.ana.House, chi)
-	chi.Does(wish.Leave{Coop: chi.See().State.People.Name})
-	k.ana.Await("the departure", func(v *desk.View) bool { return v.State.Committed.People.Removals > 0 })
+	chi.Does(people.Leave{Coop: chi.See().State.People.Name})
+	k.ana.Await("the departure", func(v *view.View) bool { return v.State.Committed.People.Removals > 0 })
 	payable := askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers[0].Payable
 	if len(payable) != 1 || payable[0].Amount != "70.00" {
 		t.Fatalf("%+v can be paid out, want 70.00", payable)
 	}
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "Chi"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "70", Out: true, Other: "Chi"})
 	k.wantBilled("the transfers to make", askBank(k.ana, api.BankRoute, api.Nothing{}).Leavers, "[]")
 	k.wantBilled("what is left to settle", askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers, "[]")
 }
@@ -67,14 +69,14 @@ func TestRenamedCoopKeepsItsInvitationsMinutesAndInvoices(t *testing.T) {
 	code := k.ana.Code(0)
 	invoice := k.do(extraInvoice("10"))
 	start := k.ana.Now().Add(time.Hour).Format("2006-01-02 15:04")
-	meeting := k.do(wish.CallMeeting{Title: "General", Start: start, Agenda: "Name", Secretary: "Bo"})
+	meeting := k.do(decide.CallMeeting{Title: "General", Start: start, Agenda: "Name", Secretary: "Bo"})
 	k.ana.Sleep(5 * time.Hour)
 	k.bo.Sleep(5 * time.Hour)
-	k.do(wish.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
-	k.bo.Does(wish.SignMinutes{Meeting: meeting})
+	k.do(decide.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
+	k.bo.Does(decide.SignMinutes{Meeting: meeting})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 
-	k.ana.Refuses(wish.OpenProposal{Title: "Name", Effects: []string{"name:" + was}}, "coop/name-kept")
+	k.ana.Refuses(decide.OpenProposal{Title: "Name", Effects: []string{"name:" + was}}, "coop/name-kept")
 	nodetest.Decide([]string{"name:Corner Pantry, North"}, k.ana.House, k.bo.House)
 	k.wantBilled("the old invoice", k.printed(invoice).Seller.Name, was)
 	k.wantBilled("a new invoice", k.printed(k.do(extraInvoice("20"))).Seller.Name, "Corner Pantry, North")

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
+	"coop/node/service/people"
 )
 
 func memberSubject() subject {
@@ -67,7 +68,9 @@ type registerRow struct {
 func registerRows(pr *Presenter, p *rowPage) error {
 	for _, c := range pr.State.People.Register.All() {
 		at := time.UnixMilli(pr.recordTime(c.Act)).UTC()
-		p.add(registerRow{pr.who(c.Member), c.Status.String(), at, c.Act, pr.decision(c.Decision), pr.CauseOf(c)})
+		p.add(registerRow{
+			pr.who(c.Member), c.Status.String(), at, c.Act, pr.decision(c.Decision), people.CauseOf(pr.View, c),
+		})
 	}
 	return nil
 }

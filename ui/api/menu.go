@@ -6,6 +6,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/menu"
 	"coop/node/outside"
+	"coop/node/service"
+	"coop/node/service/accounts"
 )
 
 type (
@@ -51,7 +53,7 @@ var partLabels = map[menu.Part]*reason.Reason{
 func listParts(pr *Presenter, _ Nothing) (PartsResponse, error) {
 	people, choice := pr.State.People, pr.State.Menus.Choice()
 	out := PartsResponse{MayChange: menu.MaySet(people, pr.Me)}
-	for _, p := range pr.Parts() {
+	for _, p := range service.Parts(pr.View) {
 		out.Parts = append(out.Parts, Part{
 			Name: string(p), Label: pr.localize(partLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),
 			Job: slices.Contains(menu.Jobs(), p),
@@ -62,7 +64,8 @@ func listParts(pr *Presenter, _ Nothing) (PartsResponse, error) {
 
 func (pr *Presenter) setup(tasks []Task) Setup {
 	out := Setup{
-		Main: string(pr.State.Menus.Choice().Job()), TopUp: pr.TopUpUnits(), Endorses: pr.AdmitsByEndorsement(),
+		Main: string(pr.State.Menus.Choice().Job()), TopUp: accounts.TopUpUnits(pr.View),
+		Endorses: pr.AdmitsByEndorsement(),
 	}
 	_, out.Storefront = pr.State.Sales.Storefront()
 	out.Clients, out.Network = pr.UsesClients(), outside.InUse(&pr.State.Acts)
@@ -72,7 +75,7 @@ func (pr *Presenter) setup(tasks []Task) Setup {
 			kinds = append(kinds, t.About.Kind)
 		}
 	}
-	for _, p := range pr.HiddenParts(kinds) {
+	for _, p := range service.HiddenParts(pr.View, kinds) {
 		out.Hidden = append(out.Hidden, string(p))
 	}
 	return out

@@ -1,10 +1,10 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service"
 
 // menuCommands lists the commands for the parts that a co-op uses.
 var menuCommands = []CommandSpec{
-	declareCommand[wish.ChooseParts]("choose-parts", "choose the parts that the menus show, as a membership admin"),
+	declareCommand[service.ChooseParts]("choose-parts", "choose the parts that the menus show, as a membership admin"),
 }
 
 // The endpoints for the menus and Home.

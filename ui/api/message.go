@@ -12,7 +12,8 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/sealed"
-	"coop/node/desk"
+	"coop/node/service/messages"
+	"coop/node/view"
 )
 
 type (
@@ -73,13 +74,13 @@ func listMessages(pr *Presenter, q MessagesRequest) (out MessagesResponse, err e
 		with, err = pr.FindPerson(q.With)
 	}
 	size, badLimit := q.rows()
-	about, noSubject := desk.FindMessageSubject(pr.State, q.About)
+	about, noSubject := messages.FindMessageSubject(pr.State, q.About)
 	if err := cmp.Or(err, badLimit, noSubject); err != nil {
 		return out, err
 	}
-	all := pr.Messages(with.ID)
+	all := messages.Messages(pr.View, with.ID)
 	if q.After != "" {
-		at := slices.IndexFunc(all, func(m *desk.Message) bool { return m.ID.String() == q.After })
+		at := slices.IndexFunc(all, func(m *messages.Message) bool { return m.ID.String() == q.After })
 		if at < 0 {
 			return out, reason.New("message/none", q.After)
 		}
@@ -103,7 +104,7 @@ func listMessages(pr *Presenter, q MessagesRequest) (out MessagesResponse, err e
 	return out, nil
 }
 
-func describeMessage(pr *Presenter, m *desk.Message) Message {
+func describeMessage(pr *Presenter, m *messages.Message) Message {
 	t, _ := pr.State.Sealed.Get(m.ID)
 	readers := pr.NamedReaders(t)
 	for _, role := range t.Header.Roles {
@@ -112,7 +113,8 @@ func describeMessage(pr *Presenter, m *desk.Message) Message {
 	others := slices.DeleteFunc(readers, func(id record.ID) bool { return id == m.From || id == m.To })
 	out := Message{
 		ID: m.ID, From: pr.who(m.From), To: pr.who(m.To), With: pr.who(m.With), Time: m.Time.UTC(),
-		About: pr.MessageSubject(m.About), Others: pr.whos(others), Mine: m.From == pr.Own().Me.ID, New: pr.IsUnread(m),
+		About: pr.MessageSubject(m.About), Others: pr.whos(others), Mine: m.From == pr.Own().Me.ID,
+		New: messages.IsUnread(pr.View, m),
 	}
 	if out.Mine {
 		out.Delivery = pr.delivery(m.ID, m.To)
@@ -138,11 +140,11 @@ func (pr *Presenter) MessageSubject(id record.ID) *Item {
 	return pr.item(id)
 }
 
-// PrivateNotes returns the first few of [desk.View.TradeMessages]. A second signer who may not read the note
+// PrivateNotes returns the first few of [messages.TradeMessages]. A second signer who may not read the note
 // of a request learns whom to ask.
 func (pr *Presenter) PrivateNotes(trade record.ID) (all []Message) {
 	const maxNotes = 3
-	messages := pr.TradeMessages(trade)
+	messages := messages.TradeMessages(pr.View, trade)
 	for _, m := range messages[:min(len(messages), maxNotes)] {
 		all = append(all, describeMessage(pr, m))
 	}
@@ -158,10 +160,10 @@ func (pr *Presenter) PrivateNotes(trade record.ID) (all []Message) {
 }
 
 func listConversations(pr *Presenter, _ Nothing) (ConversationsResponse, error) {
-	return ConversationsResponse{convertAll(pr.Correspondents(), func(with record.ID) Conversation {
-		unread, _ := pr.Unread(with)
-		muted := pr.Hears(desk.ConversationThread(with)) == desk.Quiet
-		return Conversation{pr.who(with), pr.Messages(with)[0].Time.UTC(), unread, muted}
+	return ConversationsResponse{convertAll(messages.Correspondents(pr.View), func(with record.ID) Conversation {
+		unread, _ := messages.Unread(pr.View, with)
+		muted := pr.Hears(messages.ConversationThread(with)) == view.Quiet
+		return Conversation{pr.who(with), messages.Messages(pr.View, with)[0].Time.UTC(), unread, muted}
 	})}, nil
 }
 

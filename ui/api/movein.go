@@ -6,15 +6,16 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/format/movein"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/view"
 )
 
 type (
 	// MoveInRequest is a file that another program exported.
 	MoveInRequest struct {
-		wish.MoveIn
+		service.MoveIn
 		DryRun bool `json:"dry_run,omitempty"` // only report what the import would do
 	}
 
@@ -58,14 +59,14 @@ type (
 	}
 )
 
-// moveInCommand is a [wish.MoveIn] that keeps its summary.
+// moveInCommand is a [service.MoveIn] that keeps its summary.
 type moveInCommand struct {
 	server *Server
-	wish.MoveIn
-	out wish.Move
+	service.MoveIn
+	out service.Move
 }
 
-func (cmd *moveInCommand) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+func (cmd *moveInCommand) Records(a *command.Author) (all []command.Unsigned, err error) {
 	if source, err := movein.ParseSource(cmd.From); err == nil && cmd.Title == "" {
 		cmd.Title = cmd.server.presenterOf(a.View).localize(reason.New("movein/title", string(source))).Text
 	}
@@ -81,10 +82,10 @@ func (s *Server) moveIn(ctx context.Context, q MoveInRequest) (out MoveInRespons
 
 // doOrTry executes a command, or only checks it. If it is not refused, report gets the records that were signed.
 func (s *Server) doOrTry(
-	ctx context.Context, cmd wish.Command, dryRun bool, report func(*Presenter, []record.ID),
+	ctx context.Context, cmd command.Command, dryRun bool, report func(*Presenter, []record.ID),
 ) (err error) {
 	var refusal error
-	done := func(v *desk.View, ids []record.ID, refused error) {
+	done := func(v *view.View, ids []record.ID, refused error) {
 		pr := s.presenterOf(v)
 		if refused != nil {
 			refusal = pr.Error(refused)
@@ -94,7 +95,7 @@ func (s *Server) doOrTry(
 	}
 	if dryRun {
 		refused := s.node.Try(ctx, cmd)
-		err = s.node.Read(ctx, func(v *desk.View) { done(v, nil, refused) })
+		err = s.node.Read(ctx, func(v *view.View) { done(v, nil, refused) })
 		return cmp.Or(refusal, refused, err)
 	}
 	_, err = s.node.Do(ctx, cmd, done)
@@ -102,12 +103,12 @@ func (s *Server) doOrTry(
 }
 
 // PreviewMoveIn returns what w would do. If only an assignment is wrong, it returns the rows with the error.
-func (pr *Presenter) PreviewMoveIn(cmd wish.MoveIn) (MoveInResponse, error) {
-	_, plan, err := cmd.Plan(wish.NewAuthor(pr.View))
+func (pr *Presenter) PreviewMoveIn(cmd service.MoveIn) (MoveInResponse, error) {
+	_, plan, err := cmd.Plan(service.NewAuthor(pr.View))
 	return describeMoveIn(pr, plan, nil), err
 }
 
-func describeMoveIn(pr *Presenter, m wish.Move, ids []record.ID) MoveInResponse {
+func describeMoveIn(pr *Presenter, m service.Move, ids []record.ID) MoveInResponse {
 	out := MoveInResponse{
 		Kind: string(m.Kind), Rows: []MovedRow{}, Counts: map[string]int{}, Proposals: m.Proposals,
 		Documents: []MovedDocument{}, Catalogues: describeCatalogueImport(pr, m.Stocking, nil).Catalogues,
@@ -137,12 +138,12 @@ func describeMoveIn(pr *Presenter, m wish.Move, ids []record.ID) MoveInResponse 
 	}
 	for _, d := range m.Documents {
 		out.Documents = append(out.Documents, MovedDocument{d.Title, d.Entries})
-		out.Counts[string(wish.MoveNew)] += d.Entries
+		out.Counts[string(service.MoveNew)] += d.Entries
 	}
-	out.Counts[string(wish.MoveKnown)] += m.Known
+	out.Counts[string(service.MoveKnown)] += m.Known
 	for _, c := range m.Stocking.Catalogues {
-		out.Counts[string(wish.MoveNew)] += len(c.Added) + len(c.Changed)
-		out.Counts[string(wish.MoveKnown)] += c.Same
+		out.Counts[string(service.MoveNew)] += len(c.Added) + len(c.Changed)
+		out.Counts[string(service.MoveKnown)] += c.Same
 	}
 	out.Warnings = appendEach(nil, m.Warnings, pr.localize)
 	out.LeftOut = appendEach(out.LeftOut, m.LeftOut, pr.localize)

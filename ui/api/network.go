@@ -13,20 +13,22 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/network"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 // networkCommands lists the commands for networks of co-ops. The command "pay" takes an address as its payee.
 var networkCommands = []CommandSpec{
-	declareCommand[wish.ProposeNetwork]("propose-network", "propose joining a network, or other terms with it"),
-	declareCommand[wish.ImportSale]("import-sale", "record another co-op's order file as one sale"),
-	declareCommand[wish.AskNetwork]("ask-network", "ask about a listing from another co-op"),
-	declareCommand[wish.PassOnQuestion]("pass-on-question", "pass a question on to another co-op, as a delegate"),
-	declareCommand[wish.FinishNetworkPayment]("finish-network-payment",
+	declareCommand[networks.ProposeNetwork]("propose-network", "propose joining a network, or other terms with it"),
+	declareCommand[sales.ImportSale]("import-sale", "record another co-op's order file as one sale"),
+	declareCommand[networks.AskNetwork]("ask-network", "ask about a listing from another co-op"),
+	declareCommand[networks.PassOnQuestion]("pass-on-question", "pass a question on to another co-op, as a delegate"),
+	declareCommand[networks.FinishNetworkPayment]("finish-network-payment",
 		"state by hand that a payment between co-ops has arrived, or return it"),
-	declareCommand[wish.AnswerNetworkRequest]("answer-network-request",
+	declareCommand[networks.AnswerNetworkRequest]("answer-network-request",
 		"approve or decline money from the network for a delegate"),
 }
 
@@ -104,7 +106,7 @@ func getNetwork(pr *Presenter, q WhoRequest) (out NetworkResponse, err error) {
 		return out, reason.New("outside/none")
 	}
 	if q.Who != "" {
-		if account, err = desk.FindAccount(s, q.Who); err != nil {
+		if account, err = view.FindAccount(s, q.Who); err != nil {
 			return out, err
 		}
 	}
@@ -134,12 +136,12 @@ func getNetwork(pr *Presenter, q WhoRequest) (out NetworkResponse, err error) {
 		}
 	}
 	slices.Sort(out.Coops)
-	out.Warnings = convertAll(pr.NetworkWarnings(), pr.localize)
+	out.Warnings = convertAll(networks.NetworkWarnings(pr.View), pr.localize)
 	out.Requests = networkRequests(pr, link)
-	if pr.OverseesNetwork() {
+	if networks.OverseesNetwork(pr.View) {
 		out.Votes = report.Votes
 	}
-	for _, m := range pr.NetworkQuestions() {
+	for _, m := range networks.NetworkQuestions(pr.View) {
 		if text, err := pr.Unseal(m.ID); err == nil {
 			out.Questions = append(out.Questions, NetworkQuestion{m.ID, pr.who(m.From), text})
 		}
@@ -151,11 +153,12 @@ func networkRequests(pr *Presenter, link network.Link) (all []NetworkRequest) {
 	for _, r := range pr.State.Network.Requests(pr.State.People) {
 		approvers := r.Approvers(pr.State.People)
 		mayAnswer := slices.Contains(approvers, pr.Me.ID)
-		if mayAnswer || pr.OverseesNetwork() || pr.PaysFor(r.Body.To) {
+		if mayAnswer || networks.OverseesNetwork(pr.View) || pr.PaysFor(r.Body.To) {
 			all = append(all, NetworkRequest{
 				ID: r.ID, Time: time.UnixMilli(r.Time).UTC(), By: pr.who(r.By), To: pr.who(r.Body.To),
 				Amount: pr.amount(r.Body.Amount, link.Terms.Unit), Unit: link.Terms.Unit, Refund: r.Body.IsRefund(),
-				What: pr.localize(pr.DescribeNetworkRequest(r)), Approvers: pr.whos(approvers), MayAnswer: mayAnswer,
+				What: pr.localize(networks.DescribeNetworkRequest(pr.View, r)), Approvers: pr.whos(approvers),
+				MayAnswer: mayAnswer,
 			})
 		}
 	}
@@ -169,7 +172,7 @@ func networkPayments(pr *Presenter, link network.Link) []NetworkPayment {
 	s := pr.State
 	all := []NetworkPayment{}
 	accounts := []record.ID{pr.Me.ID}
-	if pr.OverseesNetwork() {
+	if networks.OverseesNetwork(pr.View) {
 		accounts[0] = link.Account
 	}
 	for _, peer := range outside.Peers(&s.Acts) {
@@ -220,7 +223,7 @@ func (s *Server) syncNetwork(ctx context.Context, _ Nothing) (Nothing, error) {
 }
 
 // slipPayee returns the payee of a slip. One in another co-op is named by their address.
-func slipPayee(pr *Presenter, s wish.PlannedSlip) Who {
+func slipPayee(pr *Presenter, s payments.PlannedSlip) Who {
 	if pr.State.Ledger.KindOf(s.To) == ledger.OwnerNetwork {
 		return Who{s.To, outside.Peers(&pr.State.Acts).Format(outside.Address(s.For))}
 	}
@@ -262,8 +265,8 @@ func (pr *Presenter) doubtSharedVote(typed string) *reason.Reason {
 	if !pr.State.People.IsNetwork() {
 		return nil
 	}
-	p, _ := desk.FindProposal(pr.State, typed)
-	return pr.ReplacedVoteWarning(p.ID)
+	p, _ := view.FindProposal(pr.State, typed)
+	return networks.ReplacedVoteWarning(pr.View, p.ID)
 }
 
 // markShared says whether a listing is shared. One from another co-op gets that co-op's name, not the delegate's.

@@ -5,22 +5,23 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/network"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/networks"
+	"coop/node/view"
 )
 
 // consultNetwork completes or checks a command with the network's books, if this computer has them. A node knows only
 // its own co-op, so the command cannot do that itself.
-func (s *Server) consultNetwork(ctx context.Context, cmd wish.Command) (wish.Command, error) {
+func (s *Server) consultNetwork(ctx context.Context, cmd command.Command) (command.Command, error) {
 	if s.process.ReadNetwork == nil {
 		return cmd, nil
 	}
 	switch cmd := cmd.(type) {
-	case wish.ProposeNetwork:
+	case networks.ProposeNetwork:
 		cmd.Code = s.withNetworkUnit(ctx, cmd.Code)
 		return cmd, nil
-	case wish.FinishNetworkPayment:
+	case networks.FinishNetworkPayment:
 		return cmd, s.checkByHand(ctx, cmd)
 	}
 	return cmd, nil
@@ -33,20 +34,20 @@ func (s *Server) withNetworkUnit(ctx context.Context, code string) string {
 		return code
 	}
 	// Without the unit the vote states no rate, which is safe.
-	_ = s.process.ReadNetwork(ctx, m.Network, m.ID, func(hub *desk.View) { m.Unit = hub.State.People.Units[0].Code })
+	_ = s.process.ReadNetwork(ctx, m.Network, m.ID, func(hub *view.View) { m.Unit = hub.State.People.Units[0].Code })
 	return m.String()
 }
 
 // checkByHand refuses to end a payment from this co-op in another way than the network's books say.
-func (s *Server) checkByHand(ctx context.Context, cmd wish.FinishNetworkPayment) error {
+func (s *Server) checkByHand(ctx context.Context, cmd networks.FinishNetworkPayment) error {
 	var link network.Link
 	var first record.ID
-	err := s.node.Read(ctx, func(v *desk.View) {
+	err := s.node.Read(ctx, func(v *view.View) {
 		if v.State == nil {
 			return
 		}
 		link, _ = v.State.Network.Link()
-		p, _ := desk.FindPayment(v.State, cmd.Payment) // the command reports any other fault
+		p, _ := view.FindPayment(v.State, cmd.Payment) // the command reports any other fault
 		step, isStep := v.State.Network.Steps.Get(p.ID)
 		if isStep && !step.Finished && p.To == link.Account && outside.NeedsHand(&v.State.Acts, v.Me, p, v.Now) {
 			first = p.ID
@@ -56,7 +57,7 @@ func (s *Server) checkByHand(ctx context.Context, cmd wish.FinishNetworkPayment)
 		return err
 	}
 	var contradiction error
-	err = s.process.ReadNetwork(ctx, link.Terms.Name, link.Terms.ID, func(hub *desk.View) {
+	err = s.process.ReadNetwork(ctx, link.Terms.Name, link.Terms.ID, func(hub *view.View) {
 		cutOff := hub.Me.ID == record.ID{} || hub.ShutOut != nil || hub.LockedOut
 		if err := outside.CheckByHand(&hub.State.Acts, link.Terms.ID, first, cmd.Return, cutOff); err != nil {
 			contradiction = err

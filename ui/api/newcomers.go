@@ -7,7 +7,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/people"
+	"coop/node/view"
 )
 
 type (
@@ -47,39 +48,39 @@ type (
 )
 
 func listNewcomers(pr *Presenter, _ Nothing) (NewcomersResponse, error) {
-	requests, hidden := desk.WithoutFlood(pr.PendingJoins())
+	requests, hidden := view.WithoutFlood(pr.PendingJoins())
 	out := NewcomersResponse{Newcomers: convertAll(requests, pr.joinRequest), Hidden: hidden}
 	out.Carried = pr.forwardedRequests()
 	return out, nil
 }
 
-// forwardedRequests returns the join requests that other members forwarded. See [desk.View.Forwarded].
+// forwardedRequests returns the join requests that other members forwarded. See [people.Forwarded].
 func (pr *Presenter) forwardedRequests() []Newcomer {
-	return appendEach(nil, pr.Forwarded(), pr.forwardedRequest)
+	return appendEach(nil, people.Forwarded(pr.View), pr.forwardedRequest)
 }
 
 func (pr *Presenter) forwardedRequest(w member.Carried) Newcomer {
-	by, request := pr.who(w.By), desk.PendingJoin{Request: w.Request}
+	by, request := pr.who(w.By), view.PendingJoin{Request: w.Request}
 	out := Newcomer{
 		ID: w.Request.Device, Name: w.Request.Name, Device: w.Request.DeviceName,
 		Seen: time.UnixMilli(pr.recordTime(w.Record)).UTC(),
-		Asks: pr.localize(pr.Wants(request)), By: &by, Membership: pr.membershipStep(w.Request),
+		Asks: pr.localize(people.Wants(pr.View, request)), By: &by, Membership: pr.membershipStep(w.Request),
 	}
-	out.Doubts = appendEach(out.Doubts, desk.Doubts(pr.State, w.Request), pr.localize)
+	out.Doubts = appendEach(out.Doubts, view.Doubts(pr.State, w.Request), pr.localize)
 	return out
 }
 
-func (pr *Presenter) joinRequest(c desk.PendingJoin) Newcomer {
+func (pr *Presenter) joinRequest(c view.PendingJoin) Newcomer {
 	out := Newcomer{
 		ID: c.Request.Device, Name: c.Request.Name, Device: c.Request.DeviceName, Seen: c.Seen.UTC(), Words: c.Words(),
-		Asks: pr.localize(pr.Wants(c)),
+		Asks: pr.localize(people.Wants(pr.View, c)),
 	}
 	if c.Recovers() {
 		of := pr.who(c.Request.Recovers)
 		out.Of = &of
 		return out
 	}
-	out.Doubts = appendEach(out.Doubts, desk.Doubts(pr.State, c.Request), pr.localize)
+	out.Doubts = appendEach(out.Doubts, view.Doubts(pr.State, c.Request), pr.localize)
 	out.Membership = pr.membershipStep(c.Request)
 	return out
 }
@@ -91,7 +92,7 @@ func (pr *Presenter) membershipStep(request member.JoinRequest) string {
 	_, claimsAccount := people.NamedWithoutDevice(request.Name)
 	switch {
 	case !pr.Me.Holds(member.Sponsor) || !slices.Contains(people.Voters(), pr.Me.ID),
-		people.ForHousehold(invitation) || claimsAccount || request.DeviceName == desk.HostDeviceName,
+		people.ForHousehold(invitation) || claimsAccount || request.DeviceName == view.HostDeviceName,
 		people.MustAgree(request.Member()) || people.Bylaws.Text(member.JoinQuestions) != "":
 		return ""
 	case len(people.Voters()) == 1 || people.Bylaws.Number(member.EndorsementsNeeded) == 1:

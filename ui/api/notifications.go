@@ -5,7 +5,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/view"
 )
 
 type (
@@ -47,7 +48,7 @@ type (
 )
 
 func listNotifications(pr *Presenter, _ Nothing) (NotificationsResponse, error) {
-	all, fresh := pr.View.Notifications()
+	all, fresh := service.Notifications(pr.View)
 	out := NotificationsResponse{
 		Seen: timeOf(pr.Seen.Time), New: fresh, Place: pr.Coop.History().Len(), Notifications: []Notification{},
 	}
@@ -72,7 +73,7 @@ func listNotifications(pr *Presenter, _ Nothing) (NotificationsResponse, error) 
 func (pr *Presenter) localizePending(what *reason.Reason, pending bool) *Localized {
 	said := pr.localize(what)
 	if pending {
-		said.Text = pr.localize(desk.MarkPending(what, pending)).Text
+		said.Text = pr.localize(view.MarkPending(what, pending)).Text
 	}
 	return said
 }

@@ -9,7 +9,10 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -18,17 +21,17 @@ import (
 func TestRepeatedRequestRunsOnce(t *testing.T) {
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour")
 	s := serve(t, h)
-	say := func(token string, cmd wish.Command) (api.CommandResult, error) {
+	say := func(token string, cmd command.Command) (api.CommandResult, error) {
 		return s.client.Do(api.WithOnce(t.Context(), token), cmd)
 	}
 	offer, eggs := "offer", "Eggs"
-	commands := []wish.Command{
-		wish.Pay{Who: "treasury", Amount: "1"},
-		wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &eggs}},
-		wish.DraftProposal{Title: "Tea", Text: "At five"},
-		wish.OpenProposal{Title: "Tea at five"},
-		wish.OpenProposal{Title: "Tea at six", Text: "Why not", Effects: []string{"bylaw:quorum=40"}},
-		wish.AcceptAlways{Max: "5"},
+	commands := []command.Command{
+		payments.Pay{Who: "treasury", Amount: "1"},
+		market.AddListing{Listing: market.Listing{Kind: &offer, Title: &eggs}},
+		decide.DraftProposal{Title: "Tea", Text: "At five"},
+		decide.OpenProposal{Title: "Tea at five"},
+		decide.OpenProposal{Title: "Tea at six", Text: "Why not", Effects: []string{"bylaw:quorum=40"}},
+		payments.AcceptAlways{Max: "5"},
 	}
 	codes := []api.InviteRequest{{Uses: 2}, {Device: true}}
 	made, keys := make([]api.CommandResult, len(commands)), make([]string, len(codes))
@@ -48,7 +51,7 @@ func TestRepeatedRequestRunsOnce(t *testing.T) {
 				t.Errorf("round %d: %T answers %s, first %s", round, cmd, got.IDs, made[i].IDs)
 			}
 		}
-		file := api.ImportRequest{Import: wish.Import{File: []byte("title,kind\nBread,offer\nMilk,offer\n")}}
+		file := api.ImportRequest{Import: market.Import{File: []byte("title,kind\nBread,offer\nMilk,offer\n")}}
 		if _, err := api.Call(api.WithOnce(t.Context(), "file"), s.client, api.ImportRoute, file); err != nil {
 			t.Fatal(err)
 		}
@@ -73,14 +76,14 @@ func TestRepeatedRequestRunsOnce(t *testing.T) {
 	if p, d := ask(t, s, api.ProposalsRoute, api.ProposalsRequest{}), ask(t, s, api.DraftsRoute, api.DraftsRequest{}); len(p.Proposals) != 2 || len(d.Drafts) != 1 {
 		t.Errorf("%d proposals and %d drafts were made, want 2 and 1", len(p.Proposals), len(d.Drafts))
 	}
-	for word, cmd := range map[string]wish.Command{
-		"word0": wish.Pay{Who: "treasury", Amount: "2"}, strings.Repeat("x", api.MaxOnceLen+1): wish.Pay{}, "two\nlines": wish.Pay{},
+	for word, cmd := range map[string]command.Command{
+		"word0": payments.Pay{Who: "treasury", Amount: "2"}, strings.Repeat("x", api.MaxOnceLen+1): payments.Pay{}, "two\nlines": payments.Pay{},
 	} {
 		if _, err := say(word, cmd); statusOf(t, err) != words.Usage {
 			t.Errorf("%.9q: got %v", word, err)
 		}
 	}
-	if _, err := say("word0", wish.Request{Who: "treasury", Amount: "1"}); statusOf(t, err) != words.Refused {
+	if _, err := say("word0", payments.Request{Who: "treasury", Amount: "1"}); statusOf(t, err) != words.Refused {
 		t.Errorf("what was refused: got %v", err)
 	}
 	if first, second := s.do(t, commands[0]), s.do(t, commands[0]); first == second {
@@ -95,7 +98,7 @@ func TestConcurrentRepeatsRunOnce(t *testing.T) {
 	ids := make(chan string, 8)
 	for range cap(ids) {
 		go func() {
-			m, err := s.client.Do(ctx, wish.Pay{Who: "treasury", Amount: "1"})
+			m, err := s.client.Do(ctx, payments.Pay{Who: "treasury", Amount: "1"})
 			if err != nil {
 				t.Error(err)
 			}

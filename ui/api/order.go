@@ -12,7 +12,8 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
 )
 
 type (
@@ -307,7 +308,7 @@ func (pr *Presenter) order(o order.Order) Order {
 
 func listOrders(pr *Presenter, q OrdersRequest) (out OrdersResponse, err error) {
 	newestFirst := func(a, b order.Order) int { return cmp.Compare(b.Number, a.Number) }
-	page, err := newPager(q.Page, newestFirst, findIn(pr, desk.FindOrder))
+	page, err := newPager(q.Page, newestFirst, findIn(pr, orders.FindOrder))
 	if err != nil {
 		return out, err
 	}
@@ -321,40 +322,40 @@ func listOrders(pr *Presenter, q OrdersRequest) (out OrdersResponse, err error) 
 }
 
 func getOrder(pr *Presenter, q OrderRequest) (OrderResponse, error) {
-	o, err := desk.FindOrder(pr.State, q.ID)
+	o, err := orders.FindOrder(pr.State, q.ID)
 	if err != nil {
 		return OrderResponse{}, err
 	}
-	orders, key := &pr.State.Orders, order.Key{In: o.ID, Of: pr.Me.ID}
-	basket, _ := orders.Baskets.Get(key)
+	book, key := &pr.State.Orders, order.Key{In: o.ID, Of: pr.Me.ID}
+	basket, _ := book.Baskets.Get(key)
 	committed, _ := pr.State.Committed.Orders.Baskets.Get(key)
 	standing := order.Key{In: order.SeriesID(pr.State.People.Coop, o.Series, o.Unit), Of: pr.Me.ID}
 	out := OrderResponse{Order: pr.order(o), MayManage: pr.State.People.MayBuy(pr.Me),
-		Standing: orders.Standing.Has(standing),
+		Standing: book.Standing.Has(standing),
 		Pending: !o.Status.Final() && (!slices.Equal(basket.Lines, committed.Lines) ||
 			basket.Reserved != committed.Reserved)}
 	if !o.Status.Final() {
-		if save := pr.LastBasketSave(o.ID); save != (record.ID{}) {
+		if save := orders.LastBasketSave(pr.View, o.ID); save != (record.ID{}) {
 			out.BasketDelivery = pr.actDelivery(save, pr.State.InLog(save) && !out.Pending)
 		}
 	}
 	out.Acted = pr.acted(coop.BasketID(o.ID, pr.Me.ID), pr.Me.ID)
-	if until := pr.StandingPause(o); !until.IsZero() {
+	if until := orders.StandingPause(pr.View, o); !until.IsZero() {
 		out.PausedUntil = new(until.UTC())
 	}
-	out.Requests = pr.localize(pr.WaitingRequests(o))
-	out.BuyerWarnings = appendEach(out.BuyerWarnings, pr.BuyerWarnings(o), pr.localize)
-	for _, why := range pr.BasketWarnings(o) {
+	out.Requests = pr.localize(sales.WaitingRequests(pr.View, o))
+	out.BuyerWarnings = appendEach(out.BuyerWarnings, orders.BuyerWarnings(pr.View, o), pr.localize)
+	for _, why := range orders.BasketWarnings(pr.View, o) {
 		out.Warnings = append(out.Warnings, pr.localize(why))
 		out.Warning = out.Warnings[0]
 	}
-	if left, limited := pr.StandingOrdersLeft(o); limited {
-		out.StandingLeft, out.StandingMax = &left, pr.amount(orders.TermsOf(standing).MaxTotal, o.Unit)
+	if left, limited := orders.StandingOrdersLeft(pr.View, o); limited {
+		out.StandingLeft, out.StandingMax = &left, pr.amount(book.TermsOf(standing).MaxTotal, o.Unit)
 	}
-	if bill, ok := orders.BillOf(o.ID); ok {
+	if bill, ok := book.BillOf(o.ID); ok {
 		out.Invoiced = pr.amount(bill.Total, o.Unit)
 	}
-	for who, missed := range order.Within(orders.Missed, o.ID) {
+	for who, missed := range order.Within(book.Missed, o.ID) {
 		if missed.Short {
 			out.Missed = append(out.Missed, pr.who(who))
 		}
@@ -363,10 +364,10 @@ func getOrder(pr *Presenter, q OrderRequest) (OrderResponse, error) {
 		forCustomers: map[string]int64{}, claims: map[customerLine]order.Claim{}}
 	if o.Status == order.Settled {
 		r.addSettled()
-		out.Held = pr.localize(pr.UnpaidCost(o.ID))
+		out.Held = pr.localize(orders.UnpaidCost(pr.View, o.ID))
 	} else {
-		allocation := orders.Allocate(o)
-		for _, n := range orders.Suspended(o.ID, pr.Me.ID) {
+		allocation := book.Allocate(o)
+		for _, n := range book.Suspended(o.ID, pr.Me.ID) {
 			if lot := allocation.Lots[n]; lot.Withdrawn {
 				out.Suspended = append(out.Suspended, describeArticle(pr, lot.Article, o.Unit))
 			}
@@ -376,7 +377,7 @@ func getOrder(pr *Presenter, q OrderRequest) (OrderResponse, error) {
 		}
 		r.addAllocation(allocation)
 		if o.Status == order.Delivered && o.Supplier != (record.ID{}) && out.MayManage {
-			out.Held = pr.WouldWait(o.Unit, allocation.Gross-allocation.Charged-pr.PaidByCustomers(o.ID))
+			out.Held = pr.WouldWait(o.Unit, allocation.Gross-allocation.Charged-sales.PaidByCustomers(pr.View, o.ID))
 		}
 	}
 	r.finish()

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/order"
+	"coop/node/service/orders"
 	"coop/ui/words"
 )
 
@@ -85,7 +86,7 @@ func (pr *Presenter) SelectArticles(out *OrderResponse, q ArticlesRequest) error
 	}
 	var recent map[string]bool
 	if q.Only+q.Category == "" {
-		recent = pr.OrderedLastTime(o)
+		recent = orders.OrderedLastTime(pr.View, o)
 	}
 	search, categories := listing.NewQuery(q.Search, ""), map[string]bool{}
 	groups := map[articleGroup][]*order.Article{}

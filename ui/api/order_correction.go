@@ -9,8 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/allowance"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 type (
@@ -136,10 +135,10 @@ func (pr *Presenter) OpenDebts() (all []OrderDebt) {
 
 func listDebts(pr *Presenter, q DebtsRequest) (out DebtsResponse, err error) {
 	newestFirst := func(a, b order.Debt) int { return cmp.Compare(b.Rank, a.Rank) }
-	page, err := newPager(q.Page, newestFirst, findIn(pr, desk.FindDebt))
+	page, err := newPager(q.Page, newestFirst, findIn(pr, orders.FindDebt))
 	var o order.Order
 	if err == nil && q.Order != "" {
-		o, err = desk.FindOrder(pr.State, q.Order)
+		o, err = orders.FindOrder(pr.State, q.Order)
 	}
 	if err != nil {
 		return out, err
@@ -155,7 +154,7 @@ func listDebts(pr *Presenter, q DebtsRequest) (out DebtsResponse, err error) {
 }
 
 func getSettlement(pr *Presenter, q IDRequest) (out SettlementResponse, err error) {
-	o, err := desk.FindOrder(pr.State, q.ID)
+	o, err := orders.FindOrder(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
@@ -178,7 +177,7 @@ func (pr *Presenter) adjustments(o order.Order) (all []Adjustment) {
 	}
 	for t := range pr.State.Orders.Tabs(o.ID) {
 		for _, a := range slices.Backward(t.Adjustments) {
-			_, held := pr.HeldRefund(o.ID, t.Member, a)
+			_, held := orders.HeldRefund(pr.View, o.ID, t.Member, a)
 			all = append(all, Adjustment{Order: o.ID, Title: o.Title, Who: pr.who(t.Member),
 				Amount: pr.amount(a.Amount, o.Unit), Owed: pr.amount(max(0, a.Owed), o.Unit), Unit: o.Unit,
 				Reason: a.Note, By: pr.who(a.By), Time: time.UnixMilli(a.Time).UTC(), Held: held,
@@ -210,7 +209,7 @@ func (pr *Presenter) setOff(amount int64, unit string) string {
 	return pr.amount(amount, unit)
 }
 
-func previewAdjustment(pr *Presenter, cmd wish.AdjustOrder) (out AdjustmentPreviewResponse, err error) {
+func previewAdjustment(pr *Presenter, cmd orders.AdjustOrder) (out AdjustmentPreviewResponse, err error) {
 	o, body, err := cmd.Resolve(pr.View)
 	if err != nil {
 		return out, err

@@ -1,6 +1,6 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/orders"
 
 // DoubtsRoute finds quantities that are probably mistyped. The commands accept them anyway.
 var DoubtsRoute = query(findDoubts, Route[DoubtsRequest, DoubtsResponse]{Path: "doubt-quantities", Acts: true,
@@ -9,10 +9,10 @@ var DoubtsRoute = query(findDoubts, Route[DoubtsRequest, DoubtsResponse]{Path: "
 type (
 	// DoubtsRequest is a command that has not been signed yet.
 	DoubtsRequest struct {
-		Basket   *wish.FillBasket   `json:"basket,omitempty"`
-		Delivery *wish.DeliverOrder `json:"delivery,omitempty"`
-		HandOut  *wish.HandOut      `json:"hand_out,omitempty"`
-		Entered  *wish.EnterBasket  `json:"entered,omitempty"`
+		Basket   *orders.FillBasket   `json:"basket,omitempty"`
+		Delivery *orders.DeliverOrder `json:"delivery,omitempty"`
+		HandOut  *orders.HandOut      `json:"hand_out,omitempty"`
+		Entered  *orders.EnterBasket  `json:"entered,omitempty"`
 	}
 
 	// DoubtsResponse has a question for each such quantity. It is empty for an invalid command.

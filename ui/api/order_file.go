@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
 	"coop/node/format/sheet"
+	"coop/node/service/orders"
 )
 
 type (
@@ -46,7 +46,7 @@ func getOrderFile(pr *Presenter, q OrderFileRequest) (out OrderFileResponse, err
 		return out, err
 	}
 	tabs := convertAll(lists, o.Tab)
-	if _, note := desk.SupplierNote(pr.State, cmp.Or(o.Supplier, &Who{}).ID); note != "" && lists[0] == "supplier" {
+	if _, note := orders.SupplierNote(pr.State, cmp.Or(o.Supplier, &Who{}).ID); note != "" && lists[0] == "supplier" {
 		tabs[0].Header = append(tabs[0].Header, "note")
 		for i, row := range tabs[0].Rows {
 			tabs[0].Rows[i], note = append(row, sheet.Text(note)), "" // once is enough

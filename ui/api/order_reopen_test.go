@@ -6,8 +6,7 @@ import (
 	"time"
 
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 func TestReopenedOrderCatchesUpWithTheCatalogue(t *testing.T) {
@@ -16,18 +15,18 @@ func TestReopenedOrderCatchesUpWithTheCatalogue(t *testing.T) {
 	k := newBookkeeping(t)
 	list := func(rows string) {
 		k.ana.Sleep(time.Second)
-		k.do(wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\n" + rows)}})
+		k.do(orders.ImportCatalogue{SupplierFile: orders.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\n" + rows)}})
 	}
 	list("oat,Oats,0.10 euro\noil,Oil,0.20 euro\nrye,Rye,0.30 euro\n")
-	id := k.do(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Title: "Flour"})
-	k.do(wish.FillBasket{Order: id, Lines: []wish.BasketLine{
+	id := k.do(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Mill"}, Title: "Flour"})
+	k.do(orders.FillBasket{Order: id, Lines: []orders.BasketLine{
 		{Code: "oat", Count: "1"}, {Code: "oil", Count: "1"}, {Code: "rye", Count: "1"}}})
 	list("oil,Oil,0.20 euro\nrye,Rye,0.30 euro\n")
-	k.do(wish.CloseOrder{Order: id})
+	k.do(orders.CloseOrder{Order: id})
 	list("oat,Oats,0.10 euro\noil,Oil,0.22 euro\n")
-	k.do(wish.ReopenOrder{Order: id})
+	k.do(orders.ReopenOrder{Order: id})
 	s := k.ana.See().State
-	o, _ := desk.FindOrder(s, id)
+	o, _ := orders.FindOrder(s, id)
 	var lots []string
 	for _, lot := range s.Orders.Demand(o).Lots {
 		lots = append(lots, fmt.Sprint(lot.Code, " ", lot.Net, " ", len(lot.Claims)))

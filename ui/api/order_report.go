@@ -10,7 +10,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
 	"coop/internal/scale"
-	"coop/node/desk"
+	"coop/node/service/orders"
 	"coop/ui/words"
 )
 
@@ -82,24 +82,24 @@ func (r *orderReport) addAllocation(a order.Allocation) {
 }
 
 func (r *orderReport) addSettled() {
-	orders := &r.pr.State.Orders
+	book := &r.pr.State.Orders
 	r.gross, r.charged = r.o.Gross, r.o.Charged
-	sold, index := orders.Sold(r.o.ID), map[uint32]int{}
+	sold, index := book.Sold(r.o.ID), map[uint32]int{}
 	for _, s := range sold {
 		a := s.Article()
 		index[s.Number] = r.addArticle(order.Lot{Article: a, Price: a.Price(r.o.Markup), ListNet: s.ListNet,
 			Ordered: s.Ordered, Delivered: s.Delivered, Surplus: s.Surplus,
-			Customers: orders.ForCustomers(r.o.ID, s.Number)})
+			Customers: book.ForCustomers(r.o.ID, s.Number)})
 		r.net += a.CostByMeasure(s.Delivered, s.Excess, s.Net, 0)
 	}
 	unpaid := map[record.ID]int64{}
-	for d := range orders.DebtsIn(r.o.ID) {
+	for d := range book.DebtsIn(r.o.ID) {
 		if d.Status.Unpaid() {
 			unpaid[d.Member] += d.Amount
 		}
 	}
 	held := heldRefunds(r.pr, r.o.ID)
-	for t := range orders.Tabs(r.o.ID) {
+	for t := range book.Tabs(r.o.ID) {
 		r.owed, r.shared = r.owed+t.Owed, r.shared+t.Share
 		if !r.reports(t.Member) {
 			continue
@@ -110,16 +110,16 @@ func (r *orderReport) addSettled() {
 		if held[t.Member] > 0 {
 			m.Held = r.amount(held[t.Member])
 		}
-		for _, item := range orders.Receipt(r.o.ID, t.Member) {
+		for _, item := range book.Receipt(r.o.ID, t.Member) {
 			at := index[item.Article]
 			a := sold[at].Article()
 			key := order.Key{In: r.o.ID, Of: t.Member}
-			share := Share{Tolerance: "0", Reweighed: desk.LatestWeight(orders, key, sold[at])}
-			if settled := orders.SettledQuantity(key, item); settled != item.Quantity {
+			share := Share{Tolerance: "0", Reweighed: orders.LatestWeight(book, key, sold[at])}
+			if settled := book.SettledQuantity(key, item); settled != item.Quantity {
 				share.ChargedFor = quantityOf(a, settled)
 			}
 			if share.Reweighed != "" {
-				share.MeasuredIn = desk.PortionUnit(a)
+				share.MeasuredIn = orders.PortionUnit(a)
 			}
 			r.addShare(at, a, t.Member, item, share)
 		}

@@ -1,29 +1,29 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/orders"
 
 // orderCommands lists the commands for collective orders.
 var orderCommands = []CommandSpec{
-	declareCommand[wish.AddSupplier]("add-supplier", "add a supplier with an empty catalogue, as a buyer"),
-	declareCommand[wish.ImportCatalogue]("import-catalogue", "update catalogues from a price list, without a report"),
-	declareCommand[wish.OpenOrder]("open-order", "open orders from a catalogue or a price list, without a report"),
-	declareCommand[wish.EditOrder]("edit-order", "change the deadline or other terms of an order, as a buyer"),
-	declareCommand[wish.ReopenOrder]("reopen-order", "open a closed order again, as a buyer"),
-	declareCommand[wish.OpenNextOrder]("open-next-order", "continue a repeating order now, as a buyer"),
-	declareCommand[wish.FillBasket]("fill-basket", "replace or change the user's basket in an open order"),
-	declareCommand[wish.RepeatBasket]("repeat-basket", "make the user's basket a standing order, or stop that"),
-	declareCommand[wish.PauseStanding]("pause-standing", "pause the user's standing order until a day, or resume it"),
-	declareCommand[wish.ReturnEmpties]("return-empties", "refund the deposit of a member's empties, as a buyer"),
-	declareCommand[wish.ReleaseBasket]("release-basket", "release the user's reservation in an overdue order"),
-	declareCommand[wish.ChangeOrderPrices]("change-order-prices", "change prices in an open order, as a buyer"),
-	declareCommand[wish.CloseOrder]("close-order", "close an order, as a buyer"),
-	declareCommand[wish.CancelOrder]("cancel-order", "cancel an order that is not settled, as a buyer"),
-	declareCommand[wish.DeliverOrder]("deliver-order", "record the delivery of an order, as a buyer"),
-	declareCommand[wish.CollectOrder]("collect-order", "record that members have collected their goods, as a buyer"),
-	declareCommand[wish.SkipOrderDates]("skip-order-dates", "make a repeating order skip holidays, as a buyer"),
-	declareCommand[wish.SettleOrder]("settle-order", "charge the members for a delivered order, as a buyer"),
-	declareCommand[wish.AdvanceOrders]("advance-orders", "close, deliver, invoice or settle several orders at once"),
-	declareCommand[wish.RefundOrder]("refund-order",
+	declareCommand[orders.AddSupplier]("add-supplier", "add a supplier with an empty catalogue, as a buyer"),
+	declareCommand[orders.ImportCatalogue]("import-catalogue", "update catalogues from a price list, without a report"),
+	declareCommand[orders.OpenOrder]("open-order", "open orders from a catalogue or a price list, without a report"),
+	declareCommand[orders.EditOrder]("edit-order", "change the deadline or other terms of an order, as a buyer"),
+	declareCommand[orders.ReopenOrder]("reopen-order", "open a closed order again, as a buyer"),
+	declareCommand[orders.OpenNextOrder]("open-next-order", "continue a repeating order now, as a buyer"),
+	declareCommand[orders.FillBasket]("fill-basket", "replace or change the user's basket in an open order"),
+	declareCommand[orders.RepeatBasket]("repeat-basket", "make the user's basket a standing order, or stop that"),
+	declareCommand[orders.PauseStanding]("pause-standing", "pause the user's standing order until a day, or resume it"),
+	declareCommand[orders.ReturnEmpties]("return-empties", "refund the deposit of a member's empties, as a buyer"),
+	declareCommand[orders.ReleaseBasket]("release-basket", "release the user's reservation in an overdue order"),
+	declareCommand[orders.ChangeOrderPrices]("change-order-prices", "change prices in an open order, as a buyer"),
+	declareCommand[orders.CloseOrder]("close-order", "close an order, as a buyer"),
+	declareCommand[orders.CancelOrder]("cancel-order", "cancel an order that is not settled, as a buyer"),
+	declareCommand[orders.DeliverOrder]("deliver-order", "record the delivery of an order, as a buyer"),
+	declareCommand[orders.CollectOrder]("collect-order", "record that members have collected their goods, as a buyer"),
+	declareCommand[orders.SkipOrderDates]("skip-order-dates", "make a repeating order skip holidays, as a buyer"),
+	declareCommand[orders.SettleOrder]("settle-order", "charge the members for a delivered order, as a buyer"),
+	declareCommand[orders.AdvanceOrders]("advance-orders", "close, deliver, invoice or settle several orders at once"),
+	declareCommand[orders.RefundOrder]("refund-order",
 		"refund spoiled goods or deposits from a settled order, as a buyer"),
 }
 

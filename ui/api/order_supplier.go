@@ -10,8 +10,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/orders"
 	"coop/ui/words"
 )
 
@@ -54,13 +55,13 @@ type (
 
 	// ImportCatalogueRequest updates catalogues from a price list.
 	ImportCatalogueRequest struct {
-		wish.ImportCatalogue
+		orders.ImportCatalogue
 		Look bool `json:"look,omitempty"` // only preview the result
 	}
 
 	// OpenOrderRequest opens an order from a catalogue, or one for each supplier in a price list.
 	OpenOrderRequest struct {
-		wish.OpenOrder
+		orders.OpenOrder
 		Look bool `json:"look,omitempty"` // only preview the result
 	}
 
@@ -115,8 +116,8 @@ type (
 
 func describeSupplier(pr *Presenter, s order.Supplier) Supplier {
 	owed := pr.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
-	_, note := desk.SupplierNote(pr.State, s.ID)
-	_, email := desk.SupplierEmail(pr.State, s.ID)
+	_, note := orders.SupplierNote(pr.State, s.ID)
+	_, email := orders.SupplierEmail(pr.State, s.ID)
 	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), pr.amount(owed, s.Unit),
 		pr.State.Orders.IsOwn(s.ID), note, email}
 }
@@ -148,11 +149,11 @@ func describeArticleChanges(pr *Presenter, pairs [][2]order.Article, unit string
 
 // catalogueCommand is a command that keeps its report.
 type catalogueCommand struct {
-	plan func(*wish.Author) ([]wish.Unsigned, wish.Stocking, error)
-	out  wish.Stocking
+	plan func(*command.Author) ([]command.Unsigned, orders.Stocking, error)
+	out  orders.Stocking
 }
 
-func (cmd *catalogueCommand) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+func (cmd *catalogueCommand) Records(a *command.Author) (all []command.Unsigned, err error) {
 	all, cmd.out, err = cmd.plan(a)
 	return all, err
 }
@@ -175,7 +176,7 @@ func (s *Server) runCatalogueCommand(
 	return out, err
 }
 
-func describeCatalogueImport(pr *Presenter, plan wish.Stocking, ids []record.ID) StockedResponse {
+func describeCatalogueImport(pr *Presenter, plan orders.Stocking, ids []record.ID) StockedResponse {
 	out := StockedResponse{Orders: []NewOrder{}, Catalogues: []CatalogueChange{}, ShutOut: pr.localize(pr.ShutOut),
 		Columns: plan.File.Columns}
 	for _, o := range plan.Orders {
@@ -218,7 +219,7 @@ func (s StockedResponse) Alters() bool {
 }
 
 // ReviewCatalogue reports what importing a price list would change. The plan has the file even if there is an error.
-func (pr *Presenter) ReviewCatalogue(cmd wish.ImportCatalogue) (StockedResponse, wish.Stocking, error) {
-	_, plan, err := cmd.Plan(wish.NewAuthor(pr.View))
+func (pr *Presenter) ReviewCatalogue(cmd orders.ImportCatalogue) (StockedResponse, orders.Stocking, error) {
+	_, plan, err := cmd.Plan(service.NewAuthor(pr.View))
 	return describeCatalogueImport(pr, plan, nil), plan, err
 }

@@ -11,11 +11,12 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
+	"coop/node/service/orders"
 	"coop/ui/words"
 )
 
 func getCatalogue(pr *Presenter, q CatalogueRequest) (out CatalogueResponse, err error) {
-	s, err := pr.FindSupplier(q.Supplier)
+	s, err := orders.FindSupplier(pr.View, q.Supplier)
 	if err != nil {
 		return out, err
 	}

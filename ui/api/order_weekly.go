@@ -7,7 +7,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
 	"coop/ui/api/internal/ical"
 )
 
@@ -42,7 +43,7 @@ type (
 
 // OrderTerms returns an order without its articles and baskets.
 func (pr *Presenter) OrderTerms(typed string) (Order, error) {
-	o, err := desk.FindOrder(pr.State, typed)
+	o, err := orders.FindOrder(pr.State, typed)
 	if err != nil {
 		return Order{}, err
 	}
@@ -51,7 +52,7 @@ func (pr *Presenter) OrderTerms(typed string) (Order, error) {
 
 // RepeatingOrders returns the repeating orders that have no successor yet, latest first.
 func (pr *Presenter) RepeatingOrders() (all []Order) {
-	for o := range pr.State.NextOrders(pr.SeriesNow()) {
+	for o := range pr.State.NextOrders(orders.SeriesNow(pr.View)) {
 		all = append(all, pr.order(o))
 	}
 	return all
@@ -69,10 +70,10 @@ func addRepetition(pr *Presenter, out *Order, o order.Order) {
 	case s.Weeks > 1:
 		out.Every = strconv.Itoa(int(s.Weeks))
 	}
-	out.Breaks = optionalList(convertAll(pr.ComingBreaks(o), func(b order.Break) OrderBreak {
+	out.Breaks = optionalList(convertAll(orders.ComingBreaks(pr.View, o), func(b order.Break) OrderBreak {
 		return OrderBreak{b.First, b.Last}
 	}))
-	if next, ok := pr.State.NextOrder(o, pr.SeriesNow()); ok {
+	if next, ok := pr.State.NextOrder(o, orders.SeriesNow(pr.View)); ok {
 		out.Repeat = &OrderRepeat{next.Body.Title, next.Opens.UTC(), *timeOf(next.Body.ClosesAt),
 			timeOf(next.Body.Pickup)}
 	}
@@ -80,7 +81,7 @@ func addRepetition(pr *Presenter, out *Order, o order.Order) {
 
 func listOrderDates(pr *Presenter, _ Nothing) (OrderDatesResponse, error) {
 	out := OrderDatesResponse{[]OrderDate{}}
-	for _, d := range pr.OrderDates() {
+	for _, d := range orders.OrderDates(pr.View) {
 		what := "closes"
 		if d.Pickup {
 			what = "pickup"
@@ -93,7 +94,7 @@ func listOrderDates(pr *Presenter, _ Nothing) (OrderDatesResponse, error) {
 // writeOrderEvents writes the deadlines and pickups of recent orders. Those of a cancelled order are marked as such,
 // so that importing the file again removes them.
 func writeOrderEvents(w *ical.Writer, pr *Presenter) {
-	for o := range pr.RecentOrders() {
+	for o := range debts.RecentOrders(pr.View) {
 		more := []string{"DESCRIPTION:" + ical.Text(o.Note)}
 		if o.Status == order.Cancelled || o.Status == order.Failed {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/parse"
 	"coop/node/format/sheet"
+	"coop/node/service/orders"
 	"coop/ui/words"
 )
 
@@ -62,7 +63,7 @@ func pickupDay(at time.Time) string { return at.Local().Format(time.DateOnly) }
 func pickupDays(pr *Presenter) map[string][]order.Order {
 	days := map[string][]order.Order{}
 	for o := range pr.State.Orders.Latest() {
-		if at, ok := pr.PickupOf(o); ok {
+		if at, ok := orders.PickupOf(pr.View, o); ok {
 			day := pickupDay(at)
 			days[day] = append(days[day], o)
 		}
@@ -92,13 +93,13 @@ func getPickup(pr *Presenter, q PickupRequest) (out PickupResponse, err error) {
 			out.Next = day
 		}
 	}
-	orders := byDay[out.Day]
-	slices.SortFunc(orders, func(a, b order.Order) int {
-		first, _ := pr.PickupOf(a)
-		second, _ := pr.PickupOf(b)
+	list := byDay[out.Day]
+	slices.SortFunc(list, func(a, b order.Order) int {
+		first, _ := orders.PickupOf(pr.View, a)
+		second, _ := orders.PickupOf(pr.View, b)
 		return cmp.Or(first.Compare(second), cmp.Compare(a.Number, b.Number))
 	})
-	err = out.addOrders(pr, orders)
+	err = out.addOrders(pr, list)
 	return out, err
 }
 

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/archive"
-	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/store/format0"
+	"coop/node/view"
 )
 
 type (
@@ -115,7 +115,7 @@ func (s *Server) readImportedHistory(file []byte) (out PastResponse, err error) 
 		return out, err
 	}
 	pr.Now = out.Books.Latest // whether a shift or a meeting had begun depends on it
-	pr.Cache = new(desk.Cache)
+	pr.Cache = new(view.Cache)
 	out.Tables, err = pr.pastTables()
 	return out, err
 }

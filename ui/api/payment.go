@@ -9,8 +9,10 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/accounts"
+	"coop/node/service/books"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 type (
@@ -101,7 +103,7 @@ func listPayments(pr *Presenter, q PaymentsRequest) (out PaymentsResponse, err e
 	if err != nil {
 		return out, err
 	}
-	page, err := newPager(q.Page, newestPaymentFirst, findIn(pr, desk.FindPayment))
+	page, err := newPager(q.Page, newestPaymentFirst, findIn(pr, view.FindPayment))
 	if err != nil {
 		return out, err
 	}
@@ -137,12 +139,12 @@ func (pr *Presenter) pendingPayments(who record.ID) (all []ledger.Payment) {
 func (pr *Presenter) paymentFilter(q PaymentsRequest) (party record.ID, fits func(ledger.Payment) bool, err error) {
 	var who, with record.ID
 	if q.Who != "" {
-		if who, err = desk.FindAccount(pr.State, q.Who); err != nil {
+		if who, err = view.FindAccount(pr.State, q.Who); err != nil {
 			return who, nil, err
 		}
 	}
 	if q.With != "" {
-		if with, err = desk.FindAccount(pr.State, q.With); err != nil {
+		if with, err = view.FindAccount(pr.State, q.With); err != nil {
 			return who, nil, err
 		}
 	}
@@ -155,7 +157,7 @@ func (pr *Presenter) paymentFilter(q PaymentsRequest) (party record.ID, fits fun
 }
 
 func getPayment(pr *Presenter, q IDRequest) (Payment, error) {
-	p, err := desk.FindPayment(pr.State, q.ID)
+	p, err := view.FindPayment(pr.State, q.ID)
 	if err != nil {
 		return Payment{}, err
 	}
@@ -172,13 +174,14 @@ func (pr *Presenter) payment(p ledger.Payment) Payment {
 		ID: p.ID, Asked: p.Asked, From: pr.who(p.From), To: pr.who(p.To), Amount: pr.amount(p.Amount, p.Unit),
 		Unit: p.Unit, Sum: pr.sum(p.Amount, p.Unit), Note: p.Note, Time: time.UnixMilli(p.Time).UTC(),
 		Status: p.Status.String(), For: idOf(p.For),
-		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: pr.PaymentPurpose(p),
-		Cause: pr.cause(p), Levies: paymentLevies(pr, p), Acted: pr.acted(p.ID, p.From), Day: statedDay(pr, p),
-		Doubt: pr.localize(pr.SlipDoubt(p)),
+		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer,
+		Purpose: payments.PaymentPurpose(pr.View, p),
+		Cause:   pr.cause(p), Levies: paymentLevies(pr, p), Acted: pr.acted(p.ID, p.From), Day: statedDay(pr, p),
+		Doubt: pr.localize(payments.SlipDoubt(pr.View, p)),
 	}
 	out.Address = payeeAddress(pr, p)
 	final := p.Reverses != record.ID{} && pr.State.People.Has(member.FinalRefunds)
-	if left := pr.State.Ledger.Unreturned(p); left > 0 && !final && desk.TakesRefunds(pr.State, p.From) {
+	if left := pr.State.Ledger.Unreturned(p); left > 0 && !final && accounts.TakesRefunds(pr.State, p.From) {
 		out.Left = pr.amount(left, p.Unit)
 	}
 	if p.Asked {
@@ -188,7 +191,7 @@ func (pr *Presenter) payment(p ledger.Payment) Payment {
 	if pr.State.Ledger.IsGift(p) {
 		out.For, out.Cause.About = nil, nil
 	}
-	out.Decided = idOf(facts.CorrectionOf(pr.View, p))
+	out.Decided = idOf(books.CorrectionOf(pr.View, p))
 	if back, ok := pr.State.Ledger.Returned.Get(p.ID); ok {
 		out.Returned = pr.amount(back, p.Unit)
 	}

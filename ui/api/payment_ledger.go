@@ -6,8 +6,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 type (
@@ -83,19 +83,19 @@ type (
 func (pr *Presenter) accounts(q AccountRequest) (out AccountsResponse, err error) {
 	out.Balances = []Balance{}
 	if q.Who != "" {
-		who, err := desk.FindAccount(pr.State, q.Who)
+		who, err := view.FindAccount(pr.State, q.Who)
 		if err == nil {
 			out.Balances = pr.balances(who)
 		}
 		return out, err
 	}
-	compare := func(a, b record.ID) int { return facts.CompareAccounts(pr.View, a, b) }
-	page, err := newPager(q.Page, compare, findIn(pr, desk.FindAccount))
+	compare := func(a, b record.ID) int { return payments.CompareAccounts(pr.View, a, b) }
+	page, err := newPager(q.Page, compare, findIn(pr, view.FindAccount))
 	if err != nil {
 		return out, err
 	}
 	for id := range pr.State.People.Members.All() {
-		if !facts.IsUnusedLink(pr.View, id) {
+		if !payments.IsUnusedLink(pr.View, id) {
 			page.offer(id)
 		}
 	}
@@ -121,12 +121,12 @@ func (pr *Presenter) budgets(q BudgetsRequest) (out BudgetsResponse, err error) 
 	out.Budgets = []Budget{}
 	who := pr.State.People.Coop
 	if q.Who != "" {
-		if who, err = desk.FindAccount(pr.State, q.Who); err != nil {
+		if who, err = view.FindAccount(pr.State, q.Who); err != nil {
 			return out, err
 		}
 	}
 	page, err := newPager(q.Page, record.ID.Compare, func(typed string) (record.ID, error) {
-		p, err := desk.FindProposal(pr.State, typed)
+		p, err := view.FindProposal(pr.State, typed)
 		return p.ID, err
 	})
 	if err != nil {
@@ -183,7 +183,7 @@ func (pr *Presenter) balance(key ledger.AccountKey, u member.Unit) Balance {
 		Reserved:  ledger.FormatAmount(a.Reserved, u),
 		Committed: ledger.FormatAmount(pr.State.Committed.Ledger.Account(key).Balance, u),
 		Limit:     ledger.FormatAmount(pr.State.Ledger.Limit(pr.State.People, key), u),
-		Available: ledger.FormatAmount(pr.CanPay(key), u),
+		Available: ledger.FormatAmount(payments.CanPay(pr.View, key), u),
 		Awaited:   pr.State.People.Awaited.Has(key.Owner),
 		Moved:     pr.lastMovement(key),
 	}

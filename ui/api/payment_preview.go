@@ -5,8 +5,9 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/books"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 type (
@@ -42,11 +43,11 @@ type (
 )
 
 func previewPayment(pr *Presenter, q PreviewRequest) (out PreviewResponse, err error) {
-	who, err := desk.FindRecipient(pr.State, q.Who)
+	who, err := view.FindRecipient(pr.State, q.Who)
 	if err != nil {
 		return out, err
 	}
-	unit, n, err := wish.ReadPaymentAmount(pr.State, q.Amount, q.Unit)
+	unit, n, err := payments.ReadPaymentAmount(pr.State, q.Amount, q.Unit)
 	if err != nil {
 		return out, err
 	}
@@ -71,7 +72,7 @@ func previewPayment(pr *Presenter, q PreviewRequest) (out PreviewResponse, err e
 	if !q.Asked {
 		change -= charges.Total()
 	}
-	out.Warning = pr.localize(pr.LimitWarning(mine, change))
+	out.Warning = pr.localize(books.LimitWarning(pr.View, mine, change))
 	out.Rounded = pr.describeRounding(q.Amount, unit.Code)
 	account := pr.State.Ledger.Account(mine)
 	out.Then = out.Now
@@ -84,9 +85,9 @@ func previewPayment(pr *Presenter, q PreviewRequest) (out PreviewResponse, err e
 			return out, parse.Or(err, reason.New("request/day", q.Day))
 		}
 		day = bank.DayOf(stated)
-		out.DayWarning = pr.localize(pr.DayWarning(day))
+		out.DayWarning = pr.localize(payments.DayWarning(pr.View, day))
 	}
-	if earlier, ok := pr.DuplicatePaymentOn(p, day); ok {
+	if earlier, ok := payments.DuplicatePaymentOn(pr.View, p, day); ok {
 		out.Duplicate = new(pr.payment(earlier))
 	}
 	return out, nil

@@ -4,36 +4,38 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // warnOfRounding says which amount was signed if the command w named a time that had to be rounded.
-func (pr *Presenter) warnOfRounding(cmd wish.Command, out *CommandResult) {
+func (pr *Presenter) warnOfRounding(cmd command.Command, out *CommandResult) {
 	var typed, deal, code string
 	switch cmd := cmd.(type) {
-	case wish.Pay:
+	case payments.Pay:
 		typed = cmd.Amount
-	case wish.Request:
+	case payments.Request:
 		typed = cmd.Amount
-	case wish.Reverse:
+	case payments.Reverse:
 		typed = cmd.Amount
-	case wish.PayInstalment:
+	case payments.PayInstalment:
 		typed = cmd.Amount
-	case wish.RequestDeal:
+	case market.RequestDeal:
 		typed, deal = cmd.Amount, out.ID.String()
-	case wish.DeliverDeal:
+	case market.DeliverDeal:
 		typed, deal = cmd.Amount, cmd.Deal
-	case wish.ReceiveDeal:
+	case market.ReceiveDeal:
 		typed, deal = cmd.Amount, cmd.Deal
-	case wish.SettleDeal:
+	case market.SettleDeal:
 		typed, deal = cmd.Amount, cmd.Deal
 	}
 	switch {
 	case typed == "":
 		return
 	case deal != "":
-		d, _ := desk.FindDeal(pr.State, deal) // there is none if a repeated command has since been rejected
+		d, _ := view.FindDeal(pr.State, deal) // there is none if a repeated command has since been rejected
 		code = d.Unit
 	case out.Payment != nil:
 		code = out.Payment.Unit

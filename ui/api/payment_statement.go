@@ -8,7 +8,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/view"
 )
 
 type (
@@ -99,11 +101,11 @@ func getStatement(pr *Presenter, q StatementRequest) (out StatementResponse, err
 		who = former.ID
 	}
 	if q.Who != "" || who == (record.ID{}) { // this computer may have no user
-		if who, err = desk.FindAccount(pr.State, q.Who); err != nil {
+		if who, err = view.FindAccount(pr.State, q.Who); err != nil {
 			return out, err
 		}
 	}
-	unit, err := desk.FindUnit(pr.State, q.Unit)
+	unit, err := view.FindUnit(pr.State, q.Unit)
 	if err != nil {
 		return out, err
 	}
@@ -117,7 +119,7 @@ func getStatement(pr *Presenter, q StatementRequest) (out StatementResponse, err
 	out = StatementResponse{
 		Who: pr.who(who), Unit: unit.Code, Before: amount(sums.before), After: amount(sums.after), In: amount(sums.in),
 		Out: amount(sums.out), Final: amount(sums.before + sums.in - sums.out),
-		Movements: []Movement{}, Pending: []Payment{}, Heard: pr.localize(pr.HeardOf()),
+		Movements: []Movement{}, Pending: []Payment{}, Heard: pr.localize(peers.HeardOf(pr.View)),
 	}
 	if q.After == 0 {
 		for _, p := range pr.State.Ledger.Pending(who) {
@@ -128,7 +130,7 @@ func getStatement(pr *Presenter, q StatementRequest) (out StatementResponse, err
 	}
 	with := record.ID{}
 	if q.With != "" {
-		if with, err = desk.FindAccount(pr.State, q.With); err != nil {
+		if with, err = view.FindAccount(pr.State, q.With); err != nil {
 			return out, err
 		}
 	}
@@ -161,7 +163,7 @@ func sortByDay(pr *Presenter, k ledger.AccountKey, balance int64, all []Movement
 		all = all[:pending]
 	}
 	slices.SortStableFunc(all, func(a, b Movement) int {
-		return desk.LocalDay(a.Date()).Compare(desk.LocalDay(b.Date()))
+		return view.LocalDay(a.Date()).Compare(view.LocalDay(b.Date()))
 	})
 	for i, m := range all {
 		e, _ := l.Entries.Get(ledger.EntryKey{Account: k, Number: uint64(m.Number - 1)})
@@ -267,7 +269,7 @@ func (pr *Presenter) movements(
 		all = append(all, Movement{
 			Number: int(e.End), ID: p.ID, Time: at.UTC(), Other: pr.who(other), Change: pr.amount(change, k.Unit),
 			Balance: pr.amount(after, k.Unit), Note: p.Note, Committed: e.First < committed,
-			Purpose: pr.PaymentPurpose(p),
+			Purpose: payments.PaymentPurpose(pr.View, p),
 			Cause:   pr.cause(p), Acted: pr.acted(p.ID, p.From), Reverses: idOf(p.Reverses),
 			Delivery: pr.actDelivery(p.ID, e.First < committed),
 		})

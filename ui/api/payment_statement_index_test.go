@@ -13,7 +13,8 @@ import (
 	"coop/crdt/table"
 	"coop/internal/lab/target"
 	floods "coop/internal/sim/flood"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -28,7 +29,7 @@ func longLedger(t testing.TB, n, pending int, at func(i int) time.Time) *api.Pre
 	village := floods.NewVillage(2, 0)
 	state, committed := *village.State(), *village.State().Committed
 	state.Ledger, state.Committed = state.Ledger.Clone(), &committed
-	v := &desk.View{Subjects: desk.Subjects, Coop: village.Coop, State: &state, Device: village.Pens[0].Key.Public(), Now: ledgerStart}
+	v := &view.View{Subjects: service.Subjects, Coop: village.Coop, State: &state, Device: village.Pens[0].Key.Public(), Now: ledgerStart}
 	v.Me, _ = state.People.Author(v.Device)
 	v.Known = true
 	for i := range n {

@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -32,17 +33,17 @@ func TestStatementPeriodsJoinUp(t *testing.T) {
 	ana.Sleep(noon.Sub(now))
 	bo.Sleep(noon.Sub(now) + 2*day)
 
-	ana.do(t, wish.Pay{Who: "treasury", Amount: "1", Note: "dues"})
-	gift := ana.do(t, wish.Pay{Who: "Bo", Amount: "5"})
+	ana.do(t, payments.Pay{Who: "treasury", Amount: "1", Note: "dues"})
+	gift := ana.do(t, payments.Pay{Who: "Bo", Amount: "5"})
 	same()
-	bo.do(t, wish.Accept{Payment: gift})
+	bo.do(t, payments.Accept{Payment: gift})
 	same()
 	ana.Sleep(day)
-	ana.do(t, wish.Pay{Who: "treasury", Amount: "2"})
-	ana.do(t, wish.Pay{Who: "treasury", Amount: "4", Unit: "euro"})
-	ana.do(t, wish.Pay{Who: "treasury", Amount: "1", Unit: "euro"})
-	waits := ana.do(t, wish.Pay{Who: "Bo", Amount: "7"})
-	ana.do(t, wish.Pay{Who: "Bo", Amount: "8", Unit: "euro"})
+	ana.do(t, payments.Pay{Who: "treasury", Amount: "2"})
+	ana.do(t, payments.Pay{Who: "treasury", Amount: "4", Unit: "euro"})
+	ana.do(t, payments.Pay{Who: "treasury", Amount: "1", Unit: "euro"})
+	waits := ana.do(t, payments.Pay{Who: "Bo", Amount: "7"})
+	ana.do(t, payments.Pay{Who: "Bo", Amount: "8", Unit: "euro"})
 	same()
 
 	date := func(after int) string { return noon.AddDate(0, 0, after).Format(time.DateOnly) }
@@ -101,8 +102,8 @@ func TestStatementPeriodsJoinUp(t *testing.T) {
 // TestBylawsShowValueAndDecision checks that each clause has its value and the decision that set it, if any.
 func TestBylawsShowValueAndDecision(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro"))
-	id := ana.do(t, wish.OpenProposal{Title: "More credit", Effects: []string{"bylaw:credit-limit/euro=80", "bylaw:purpose=to share"}})
-	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
+	id := ana.do(t, decide.OpenProposal{Title: "More credit", Effects: []string{"bylaw:credit-limit/euro=80", "bylaw:purpose=to share"}})
+	ana.do(t, decide.Vote{Proposal: id, Option: "yes"})
 	out := ask(t, ana, api.BylawsRoute, none)
 	var got []string
 	for _, c := range out.Clauses {
@@ -145,7 +146,7 @@ member-nouns= , else `
 // acceptance.
 func TestPreviewShowsResultingBalance(t *testing.T) {
 	ana, bo := startPair(t)
-	bo.do(t, wish.AcceptAlways{Max: "2", Unit: "hour"})
+	bo.do(t, payments.AcceptAlways{Max: "2", Unit: "hour"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	for _, c := range []struct {
 		q    api.PreviewRequest
@@ -168,10 +169,10 @@ func TestPreviewShowsResultingBalance(t *testing.T) {
 func TestPendingPaymentStaysOutOfCommittedTotals(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := serve(t, others[0])
-	bo.do(t, wish.Pay{Who: "treasury", Amount: "1"})
+	bo.do(t, payments.Pay{Who: "treasury", Amount: "1"})
 	nodetest.AwaitSame(ana, bo.House)
 	street.Part(bo.House)
-	bo.do(t, wish.Pay{Who: "treasury", Amount: "2"})
+	bo.do(t, payments.Pay{Who: "treasury", Amount: "2"})
 	bo.Sleep(48 * time.Hour)
 	q := api.StatementRequest{From: bo.Now().Local().Format(time.DateOnly)}
 	out := ask(t, bo, api.StatementRoute, q)

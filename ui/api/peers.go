@@ -8,7 +8,9 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -123,9 +125,9 @@ func (pr *Presenter) peers() []Peer {
 	return out
 }
 
-func linksOf(v *desk.View) desk.Links {
+func linksOf(v *view.View) view.Links {
 	if v.Links == nil || v.State == nil {
-		return desk.Links{}
+		return view.Links{}
 	}
 	return v.Links()
 }
@@ -152,8 +154,8 @@ func listPeers(pr *Presenter, _ Nothing) (PeersResponse, error) {
 			out.Carried = append(out.Carried, Carried{pr.who(d.Member), d.Name})
 		}
 	}
-	out.Heard, out.Behind = pr.localize(pr.HeardOf()), pr.devicesBehind()
-	for _, s := range pr.SignedRecord(pr.View.Kept()) {
+	out.Heard, out.Behind = pr.localize(peers.HeardOf(pr.View)), pr.devicesBehind()
+	for _, s := range computer.SignedRecord(pr.View, peers.Kept(pr.View)) {
 		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), pr.localize(pr.Says(s.Record))})
 	}
 	return out, nil
@@ -166,14 +168,14 @@ func (pr *Presenter) devicesBehind() []Behind {
 	heard := map[record.Key]time.Time{}
 	for key, d := range pr.State.People.Devices.All() {
 		if key != pr.Device && pr.State.People.Stands(key) {
-			others, heard[key] = append(others, d), pr.HeardFrom(key)
+			others, heard[key] = append(others, d), peers.HeardFrom(pr.View, key)
 		}
 	}
 	slices.SortStableFunc(others, func(a, b member.Device) int { return heard[b.Key].Compare(heard[a.Key]) })
 	out := []Behind{}
 	for i := 0; i < len(others) && len(out) < maxBehind; i++ {
 		d := others[i]
-		if lacks := pr.Lacks(d.Key); lacks > 0 {
+		if lacks := peers.Lacks(pr.View, d.Key); lacks > 0 {
 			out = append(out, Behind{pr.who(d.Member), d.Name, timeOf(max(0, heard[d.Key].UnixMilli())), lacks})
 		}
 	}
@@ -186,11 +188,11 @@ const versionWarningDuration = 15 * time.Minute
 
 // versionWarning returns the latest recent warning about a peer with an incompatible version, or nil.
 func (pr *Presenter) versionWarning() *Localized {
-	var latest desk.Event
+	var latest view.Event
 	for _, e := range pr.Events {
 		why := replica.VersionMismatch(e.What)
 		if why != nil && pr.Now.Sub(e.Time) <= versionWarningDuration && !e.Time.Before(latest.Time) {
-			latest = desk.Event{Time: e.Time, What: why}
+			latest = view.Event{Time: e.Time, What: why}
 		}
 	}
 	return pr.localize(latest.What)
@@ -206,7 +208,7 @@ func (s *Server) sync(ctx context.Context, q SyncRequest) (out SyncResponse, err
 	if err = s.node.Sync(ctx, q.Peer); err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(v *desk.View) {
+	err = s.node.Read(ctx, func(v *view.View) {
 		out.OtherVersion = s.presenterOf(v).versionWarning()
 		for _, p := range v.Peers {
 			if p.Live {

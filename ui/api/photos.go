@@ -6,7 +6,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 type (
@@ -48,7 +48,7 @@ func (s *Server) addPhoto(ctx context.Context, q AddPhotoRequest) (out Photo, er
 	if err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(v *desk.View) { out = s.presenterOf(v).Photo(p) })
+	err = s.node.Read(ctx, func(v *view.View) { out = s.presenterOf(v).Photo(p) })
 	return out, err
 }
 

@@ -2,13 +2,13 @@ package api
 
 import (
 	"coop/crdt/reason"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
-// namePlainly makes v word its messages with [desk.View.NamePlainly], as far as pages may show the names. Their codes
+// namePlainly makes v word its messages with [view.View.NamePlainly], as far as pages may show the names. Their codes
 // and arguments stay the same.
-func (pr *Presenter) namePlainly(pages *desk.View) {
+func (pr *Presenter) namePlainly(pages *view.View) {
 	if pr.namesPlainly || pr.State == nil || pr.language == words.English {
 		return
 	}

@@ -14,9 +14,9 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
 	"coop/node/format/blt"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 type (
@@ -128,7 +128,7 @@ func listPollTypes(pr *Presenter, _ Nothing) (out PollTypesResponse, err error) 
 			Answers: pollAnswers(pr, t), MaxOptions: t.MaxOptions(),
 		}
 		if t == tally.TypeScore || t == tally.TypeDot {
-			shown.DefaultTop = wish.DefaultTop
+			shown.DefaultTop = decide.DefaultTop
 		}
 		out.Types = append(out.Types, shown)
 	}
@@ -137,7 +137,7 @@ func listPollTypes(pr *Presenter, _ Nothing) (out PollTypesResponse, err error) 
 
 func pollAnswers(pr *Presenter, t tally.Type) (all []Answer) {
 	for _, a := range t.Answers() {
-		all = append(all, Answer{Name: a.Name, Label: pr.localize(desk.AnswerName(a)), Stance: string(a.Stance)})
+		all = append(all, Answer{Name: a.Name, Label: pr.localize(decide.AnswerName(a)), Stance: string(a.Stance)})
 	}
 	return all
 }
@@ -146,13 +146,13 @@ func pollAnswers(pr *Presenter, t tally.Type) (all []Answer) {
 func optionLabels(pr *Presenter, poll proposal.Poll) []string {
 	day := func(t time.Time) string { return pr.speaker.Language.Time("Monday 2 January 2006", t) }
 	when := func(from, until int64) string {
-		label := desk.FormatSlotWith(from, until, day)
-		if timed := strings.Contains(label, ":"); timed && pr.ZonesDiffer(poll) {
+		label := decide.FormatSlotWith(from, until, day)
+		if timed := strings.Contains(label, ":"); timed && decide.ZonesDiffer(pr.View, poll) {
 			label += time.UnixMilli(from).Format(" MST")
 		}
 		return label
 	}
-	labels := desk.ChoiceNames(pr.labels, poll.Choices, when)
+	labels := decide.ChoiceNames(pr.labels, poll.Choices, when)
 	for _, option := range poll.Procedure.StoodDown { // someone else's withdrawal leaves them on the ballot
 		if state := poll.Declared; state.Applies && !state.Fixed && !slices.Contains(state.Declined, option) {
 			labels[option] = pr.localize(reason.New("room/nomination-withdrawn", labels[option])).Text
@@ -184,7 +184,7 @@ func describePoll(pr *Presenter, p proposal.Proposal, poll proposal.Poll) *Poll 
 		c := poll.Choices[i]
 		o := PollOption{Number: i + 1, Label: label, Text: c.Text, From: timeOf(c.From), Until: timeOf(c.Until)}
 		if day, whole := c.Day(); whole {
-			o.Day, o.From, o.Until = day.Format(time.DateOnly), new(desk.LocalDay(day).UTC()), nil
+			o.Day, o.From, o.Until = day.Format(time.DateOnly), new(view.LocalDay(day).UTC()), nil
 		}
 		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < pr.Today().String()
 		o.Person = pr.optionalWho(c.Person)
@@ -276,7 +276,7 @@ func (w ballotWriter) numbers(marks []int) (choices, parts []string) {
 
 // getBallotFile exports the ballots that count in a ranked poll or an election.
 func getBallotFile(pr *Presenter, q IDRequest) (BallotFileResponse, error) {
-	p, err := desk.FindProposal(pr.State, q.ID)
+	p, err := view.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return BallotFileResponse{}, err
 	}
@@ -285,7 +285,7 @@ func getBallotFile(pr *Presenter, q IDRequest) (BallotFileResponse, error) {
 		return BallotFileResponse{}, reason.New("poll/not-ranked", p.ID)
 	}
 	count := pr.State.Proposals.Recount(pr.State.People, p).First
-	named := withNames(count.Contest, desk.ChoiceNames(pr.labels, poll.Choices, desk.FormatSlot))
+	named := withNames(count.Contest, decide.ChoiceNames(pr.labels, poll.Choices, decide.FormatSlot))
 	for _, option := range count.Rejected { // other programs know no vote for none
 		named.Options[option].Withdrawn = true
 	}

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/service/decide"
 )
 
 type (
@@ -45,7 +45,7 @@ type (
 const maxComparedAmendments = 20
 
 func getAmendment(pr *Presenter, q IDRequest) (Amendment, error) {
-	a, p, err := pr.FindAmendment(q.ID)
+	a, p, err := decide.FindAmendment(pr.View, q.ID)
 	if err != nil {
 		return Amendment{}, err
 	}
@@ -53,30 +53,30 @@ func getAmendment(pr *Presenter, q IDRequest) (Amendment, error) {
 }
 
 func describeAmendments(pr *Presenter, p proposal.Proposal) (shown []Amendment, more int) {
-	all, more := pr.Amendments(p)
+	all, more := decide.Amendments(pr.View, p)
 	for i, a := range all {
 		shown = append(shown, describeAmendment(pr, p, a, i < maxComparedAmendments))
 	}
 	return shown, more
 }
 
-func describeAmendment(pr *Presenter, p proposal.Proposal, a desk.Amendment, compare bool) Amendment {
+func describeAmendment(pr *Presenter, p proposal.Proposal, a decide.Amendment, compare bool) Amendment {
 	out := Amendment{
 		ID: a.ID, Proposal: Decision{ID: p.ID, Title: p.Title}, Author: pr.who(a.Author), Time: a.Created.UTC(),
 		Status: string(a.Status), Base: int(a.Base), Reason: a.Reason, Note: a.Ruling.Note, Text: a.Text,
-		Version: pr.Coop.Library().Version(a.ID), AtMeeting: pr.AmendmentAtMeeting(p, a),
+		Version: pr.Coop.Library().Version(a.ID), AtMeeting: decide.AmendmentAtMeeting(pr.View, p, a),
 	}
-	out.ForMeeting = a.Status != desk.AmendmentAccepted && pr.State.Proposals.AwaitsMeeting(p.ID) &&
+	out.ForMeeting = a.Status != decide.AmendmentAccepted && pr.State.Proposals.AwaitsMeeting(p.ID) &&
 		pr.State.Proposals.PollOf(p.ID).Declared.Applies && out.AtMeeting == ""
 	votes := slices.Contains(p.Voters, pr.Me.ID)
-	out.MayRule = a.Status == desk.AmendmentOpen && votes && (p.Author == pr.Me.ID || p.AuthorGone(pr.State.People))
+	out.MayRule = a.Status == decide.AmendmentOpen && votes && (p.Author == pr.Me.ID || p.AuthorGone(pr.State.People))
 	for _, s := range pr.State.Proposals.PollOf(p.ID).Seconds {
 		if s.Amendment == a.ID {
 			out.Seconded = append(out.Seconded, pr.who(s.By))
 		}
 	}
 	if compare {
-		base, _ := pr.TextOfRevision(p, a.Base) // a text that cannot be read is compared as empty
+		base, _ := decide.TextOfRevision(pr.View, p, a.Base) // a text that cannot be read is compared as empty
 		out.Changes = compareTexts(base, a.Text)
 	}
 	return out

@@ -12,8 +12,10 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/target"
 	floods "coop/internal/sim/flood"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -23,16 +25,16 @@ import (
 func BenchmarkTargetVoting(b *testing.B) {
 	const members, candidates = 1000, 30
 	village, r := floods.NewVillage(members, 0), rand.New(rand.NewPCG(1, 2))
-	var lately desk.Cache // as a node keeps it
-	viewOf := func(who int) *desk.View {
-		v := &desk.View{Subjects: desk.Subjects, Coop: village.Coop, State: village.State(), Device: village.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
+	var lately view.Cache // as a node keeps it
+	viewOf := func(who int) *view.View {
+		v := &view.View{Subjects: service.Subjects, Coop: village.Coop, State: village.State(), Device: village.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
 		v.Load = func(ref history.Ref) *record.Record { return village.Held[ref] }
 		v.Me, _ = v.State.People.Author(v.Device)
 		v.Known, v.Cache = true, &lately
 		return v
 	}
-	do := func(who int, cmd wish.Command) string {
-		statements, err := wish.NewAuthor(viewOf(who)).Permitted(cmd)
+	do := func(who int, cmd command.Command) string {
+		statements, err := service.NewAuthor(viewOf(who)).Permitted(cmd)
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -44,7 +46,7 @@ func BenchmarkTargetVoting(b *testing.B) {
 		var took []time.Duration
 		for who := range members {
 			start := time.Now()
-			do(who, wish.CastBallot{Proposal: id, Choices: choices()})
+			do(who, decide.CastBallot{Proposal: id, Choices: choices()})
 			if took = append(took, time.Since(start)); who%50 == 49 {
 				village.Minute()
 			}
@@ -60,14 +62,14 @@ func BenchmarkTargetVoting(b *testing.B) {
 		b.Fatal(err)
 	}
 	everyone(village.Write(0, proposal.KindOpen, upgrade).ID.String(), func() []string { return []string{"yes"} })
-	election := wish.OpenProposal{Title: "Board", Type: "elect", Seats: 5}
+	election := decide.OpenProposal{Title: "Board", Type: "elect", Seats: 5}
 	var names []string
 	for i := range candidates {
 		names = append(names, fmt.Sprint("Member ", i))
-		election.Options = append(election.Options, wish.PollOption{Person: names[i]})
+		election.Options = append(election.Options, decide.PollOption{Person: names[i]})
 	}
 	for b.Loop() {
-		motion, id := do(0, wish.OpenProposal{Title: "Shed", Type: "consent"}), do(0, election)
+		motion, id := do(0, decide.OpenProposal{Title: "Shed", Type: "consent"}), do(0, election)
 		target.AtMost(b, everyone(motion, func() []string { return []string{"consent"} }), "ms/vote", 5)
 		b.ReportMetric(everyone(id, func() []string {
 			r.Shuffle(candidates, func(i, j int) { names[i], names[j] = names[j], names[i] })

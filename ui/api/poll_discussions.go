@@ -7,7 +7,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
+	"coop/node/service/decide"
 )
 
 type (
@@ -32,7 +32,7 @@ type (
 
 func describeDiscussion(pr *Presenter, c listing.Comment) Discussion {
 	ref, _ := pr.Coop.History().Find(c.ID)
-	out := Discussion{ID: c.ID, Title: desk.DiscussionTitle(pr.State, c), Opening: pr.commentInThread(ref)}
+	out := Discussion{ID: c.ID, Title: decide.DiscussionTitle(pr.State, c), Opening: pr.commentInThread(ref)}
 	out.Text = strings.TrimSpace(strings.TrimPrefix(out.Opening.Text, out.Title))
 	return out
 }
@@ -43,7 +43,7 @@ func listDiscussions(pr *Presenter, q DiscussionsRequest) (out DiscussionsRespon
 		return ref
 	}
 	page, err := newPager(q.Page, func(a, b listing.Comment) int { return pr.causalOrder(refOf(b), refOf(a)) },
-		findIn(pr, desk.FindDiscussion))
+		findIn(pr, decide.FindDiscussion))
 	if err != nil {
 		return out, err
 	}
@@ -58,7 +58,7 @@ func listDiscussions(pr *Presenter, q DiscussionsRequest) (out DiscussionsRespon
 }
 
 func getDiscussion(pr *Presenter, q IDRequest) (Discussion, error) {
-	c, err := desk.FindDiscussion(pr.State, q.ID)
+	c, err := decide.FindDiscussion(pr.State, q.ID)
 	if err != nil {
 		return Discussion{}, err
 	}

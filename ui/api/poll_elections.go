@@ -7,6 +7,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
+	"coop/node/service/decide"
 )
 
 type (
@@ -63,7 +64,7 @@ func (pr *Presenter) differingTerms(role string, holders []record.ID) []HolderTe
 
 func listElectedRoles(pr *Presenter, _ Nothing) (out RolesResponse, err error) {
 	people, proposals := pr.State.People, pr.State.Proposals
-	for _, name := range pr.Roles() {
+	for _, name := range decide.Roles(pr.View) {
 		term, _ := proposals.Terms.Get(proposal.RoleName(name))
 		role := Role{
 			Name: name, BuiltIn: slices.Contains(member.OfficesIn(people.Rules), name),
@@ -71,14 +72,14 @@ func listElectedRoles(pr *Presenter, _ Nothing) (out RolesResponse, err error) {
 			Expired: term.Until != 0 && term.Until < pr.Now.UnixMilli(),
 		}
 		role.Terms = pr.differingTerms(name, people.Holders(name))
-		if p := pr.UnderElection(name); p != nil {
+		if p := decide.UnderElection(pr.View, name); p != nil {
 			role.Open = &Decision{ID: p.ID, Title: p.Title}
 		}
-		if p := pr.Nominations(name); p != nil {
+		if p := decide.Nominations(pr.View, name); p != nil {
 			nominees, _ := proposals.Nominees(people, p.ID, name)
 			role.Nominations, role.Nominees = pr.decision(p.ID), pr.whos(nominees)
 		}
-		if decision, m, ok := pr.Mandate(name); ok {
+		if decision, m, ok := decide.Mandate(pr.View, name); ok {
 			role.Mandate = &Mandate{
 				Decision: pr.decision(decision), Convener: pr.who(m.Convener), Seats: int(m.Seats),
 				Type: string(m.Type),

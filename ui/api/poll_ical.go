@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/proposal"
+	"coop/node/service/decide"
 	"coop/ui/api/internal/ical"
 )
 
@@ -18,7 +19,7 @@ func writeProposalEvents(w *ical.Writer, pr *Presenter) {
 			summary := pr.label(reason.New("meeting/voting-ends")) + ": " + pr.itemTitle(p)
 			w.Event("deadline", id, ical.Moment("DTSTART", p.ClosesAt), summary)
 		case proposal.StatusPassed:
-			if o := pr.OutcomeOf(p); o.Current().Review != "" && slices.Contains(o.Owners, pr.Me.ID) {
+			if o := decide.OutcomeOf(pr.View, p); o.Current().Review != "" && slices.Contains(o.Owners, pr.Me.ID) {
 				day := strings.ReplaceAll(o.Current().Review, "-", "")
 				w.Event("review", id, "DTSTART;VALUE=DATE:"+day, pr.label(reason.New("outcome/review-of"))+": "+p.Title)
 			}

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
+	"coop/node/service/decide"
 )
 
 type (
@@ -46,10 +47,10 @@ func fillManagement(pr *Presenter, out *Poll, p proposal.Proposal) {
 	for _, c := range pr.State.Proposals.PollOf(p.ID).Procedure.Changes {
 		out.Changes = append(out.Changes, describe(c, false))
 	}
-	if c, _ := pr.PendingChange(p); c.Kind != "" {
+	if c, _ := decide.PendingChange(pr.View, p); c.Kind != "" {
 		out.Request = new(describe(c, true))
 	}
-	if date, ok := pr.ChosenDateOf(p); ok {
+	if date, ok := decide.ChosenDateOf(pr.View, p); ok {
 		out.Date = &ChosenDate{Start: date.Start.UTC(), WholeDay: date.WholeDay, Meeting: pr.item(date.Meeting)}
 		out.Date.Secretary = pr.optionalWho(date.Secretary)
 	}
@@ -79,5 +80,5 @@ func fillOwnManagement(pr *Presenter, out *Mine, p proposal.Proposal) {
 	out.Remind = may(proposal.KindRemind)
 	out.Withdraw = out.Withdraw || (people.Has(member.ManagedPolls) && may(proposal.KindWithdrawPoll))
 	out.NeedsSecond = out.Withdraw && proposals.NeedsSecond(p)
-	_, out.Second = pr.PendingChange(p)
+	_, out.Second = decide.PendingChange(pr.View, p)
 }

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
+	"coop/node/service/decide"
 )
 
 // Ticket is one person's lot in a draw.
@@ -142,7 +142,7 @@ func optionTotals(pr *Presenter, p proposal.Proposal, poll proposal.Poll, c prop
 			rows = append(rows, OptionTotal{Name: a.Name, Label: a.Label.Text, Stance: a.Stance})
 		}
 	}
-	names := desk.ChoiceNames(pr.labels, poll.Choices, desk.FormatSlot)
+	names := decide.ChoiceNames(pr.labels, poll.Choices, decide.FormatSlot)
 	for i, label := range optionLabels(pr, poll) {
 		rows = append(rows, OptionTotal{
 			Name: names[i], Label: label, Number: i + 1, Withdrawn: c.Contest.Options[i].Withdrawn,

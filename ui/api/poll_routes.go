@@ -1,28 +1,28 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/decide"
 
 // pollCommands lists the commands for polls.
 var pollCommands = []CommandSpec{
-	declareCommand[wish.CastBallot]("cast-ballot", "cast or change a ballot in a poll of any type"),
-	declareCommand[wish.ProposeAmendment]("propose-amendment", "propose another text for an open motion"),
-	declareCommand[wish.AcceptAmendment]("accept-amendment", "accept an amendment to the user's motion"),
-	declareCommand[wish.RefuseAmendment]("refuse-amendment", "refuse an amendment to the user's motion"),
-	declareCommand[wish.PromoteAmendment]("promote-amendment",
+	declareCommand[decide.CastBallot]("cast-ballot", "cast or change a ballot in a poll of any type"),
+	declareCommand[decide.ProposeAmendment]("propose-amendment", "propose another text for an open motion"),
+	declareCommand[decide.AcceptAmendment]("accept-amendment", "accept an amendment to the user's motion"),
+	declareCommand[decide.RefuseAmendment]("refuse-amendment", "refuse an amendment to the user's motion"),
+	declareCommand[decide.PromoteAmendment]("promote-amendment",
 		"open a new motion with the text of a refused amendment"),
-	declareCommand[wish.SetProxy]("set-proxy", "let another member's ballot count for the user"),
-	declareCommand[wish.RevokeProxy]("revoke-proxy", "end the user's proxy"),
-	declareCommand[wish.ExtendProposal]("extend-proposal", "move the deadline of the user's proposal"),
-	declareCommand[wish.WithdrawPoll]("withdraw-poll", "withdraw the user's proposal, also after others have voted"),
-	declareCommand[wish.SecondChange]("second-change", "agree that a proposal is extended or withdrawn"),
-	declareCommand[wish.SupportProposal]("support-proposal", "support a secret poll, so that voting can begin"),
-	declareCommand[wish.AddOption]("add-option", "add an option to the user's poll"),
-	declareCommand[wish.CorrectTitle]("correct-title", "correct the title of the user's proposal or draft"),
-	declareCommand[wish.RemindVoters]("remind-voters", "remind those who have not voted on the user's proposal"),
-	declareCommand[wish.MeetAsPolled]("meet-as-polled", "call a meeting at the time that won a poll"),
-	declareCommand[wish.SavePollTemplate]("save-poll-template", "save a template for polls"),
-	declareCommand[wish.DeletePollTemplate]("delete-poll-template", "erase one of the user's templates"),
-	declareCommand[wish.StartDiscussion]("start-discussion", "start a discussion without a proposal"),
+	declareCommand[decide.SetProxy]("set-proxy", "let another member's ballot count for the user"),
+	declareCommand[decide.RevokeProxy]("revoke-proxy", "end the user's proxy"),
+	declareCommand[decide.ExtendProposal]("extend-proposal", "move the deadline of the user's proposal"),
+	declareCommand[decide.WithdrawPoll]("withdraw-poll", "withdraw the user's proposal, also after others have voted"),
+	declareCommand[decide.SecondChange]("second-change", "agree that a proposal is extended or withdrawn"),
+	declareCommand[decide.SupportProposal]("support-proposal", "support a secret poll, so that voting can begin"),
+	declareCommand[decide.AddOption]("add-option", "add an option to the user's poll"),
+	declareCommand[decide.CorrectTitle]("correct-title", "correct the title of the user's proposal or draft"),
+	declareCommand[decide.RemindVoters]("remind-voters", "remind those who have not voted on the user's proposal"),
+	declareCommand[decide.MeetAsPolled]("meet-as-polled", "call a meeting at the time that won a poll"),
+	declareCommand[decide.SavePollTemplate]("save-poll-template", "save a template for polls"),
+	declareCommand[decide.DeletePollTemplate]("delete-poll-template", "erase one of the user's templates"),
+	declareCommand[decide.StartDiscussion]("start-discussion", "start a discussion without a proposal"),
 }
 
 // The endpoints for polls.

@@ -4,7 +4,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 func pollSubject() subject {
@@ -17,7 +18,7 @@ func pollSubject() subject {
 			{name: "proposals", title: "Proposals", like: Proposal{}, read: proposalRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
 					for _, x := range p.Proposals.Proposals.All() {
-						if !p.Carries.Proposal(x) && !desk.PartOfFounding(p.State, x) {
+						if !p.Carries.Proposal(x) && !view.PartOfFounding(p.State, x) {
 							l.add(x.Status == proposal.StatusOpen)
 						}
 					}
@@ -65,7 +66,7 @@ func eachProposal(pr *Presenter, p *rowPage, add func(proposal.Proposal) error) 
 	opened := func(x proposal.Proposal) int64 { return pr.sortableTime(x.Opened) }
 	return eachInPage(p.limitSize(maxProposals), pr.State.Proposals.Proposals, opened,
 		func(_ record.ID, x proposal.Proposal) error {
-			if desk.PartOfFounding(pr.State, x) {
+			if view.PartOfFounding(pr.State, x) {
 				return nil
 			}
 			return add(x)
@@ -160,7 +161,7 @@ func (r pollRow) cells() []cell {
 func amendmentRows(pr *Presenter, p *rowPage) error {
 	return eachProposal(pr, p, func(x proposal.Proposal) error {
 		for doc := range pr.State.DocumentsAbout(proposal.AmendmentSchemaName, x.ID) {
-			if a, _, err := pr.FindAmendment(doc.ID.String()); err == nil { // it fails for a hidden one
+			if a, _, err := decide.FindAmendment(pr.View, doc.ID.String()); err == nil { // it fails for a hidden one
 				p.add(describeAmendment(pr, x, a, false))
 			}
 		}

@@ -8,15 +8,14 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/tally"
-	"coop/node/desk"
 	"coop/node/format/charset"
-	"coop/node/wish"
+	"coop/node/service/decide"
 )
 
 type (
 	// PollTemplate is a poll that members can start again and again.
 	PollTemplate struct {
-		desk.PollOutline
+		decide.PollOutline
 		ID       record.ID  `json:"id"`
 		TypeName *Localized `json:"type_name"`
 		Author   Who        `json:"author"`
@@ -38,7 +37,7 @@ func (t PollTemplate) File() []byte {
 }
 
 // ReadPollTemplate returns the command that saves a [PollTemplate.File]. The encoding is for a file that is not UTF-8.
-func ReadPollTemplate(file []byte, encoding string) (cmd wish.SavePollTemplate, err error) {
+func ReadPollTemplate(file []byte, encoding string) (cmd decide.SavePollTemplate, err error) {
 	if len(file) > MaxTemplateBytes {
 		return cmd, reason.New("template/file")
 	}
@@ -54,7 +53,7 @@ func ReadPollTemplate(file []byte, encoding string) (cmd wish.SavePollTemplate, 
 	return cmd, nil
 }
 
-func describeTemplate(pr *Presenter, t desk.PollTemplate) PollTemplate {
+func describeTemplate(pr *Presenter, t decide.PollTemplate) PollTemplate {
 	return PollTemplate{
 		PollOutline: t.PollOutline, ID: t.ID, TypeName: pr.localize(member.PollTypeName(tally.Type(t.Type))),
 		Author: pr.who(t.Author), Mine: t.Author == pr.Me.ID,
@@ -63,14 +62,14 @@ func describeTemplate(pr *Presenter, t desk.PollTemplate) PollTemplate {
 
 func listPollTemplates(pr *Presenter, _ Nothing) (PollTemplatesResponse, error) {
 	out := PollTemplatesResponse{[]PollTemplate{}}
-	for _, t := range pr.PollTemplates() {
+	for _, t := range decide.PollTemplates(pr.View) {
 		out.Templates = append(out.Templates, describeTemplate(pr, t))
 	}
 	return out, nil
 }
 
 func getPollTemplate(pr *Presenter, q IDRequest) (PollTemplate, error) {
-	t, err := pr.FindPollTemplate(q.ID)
+	t, err := decide.FindPollTemplate(pr.View, q.ID)
 	if err != nil {
 		return PollTemplate{}, err
 	}

@@ -9,8 +9,9 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -21,18 +22,18 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 	tier.Race(t)
 	ana, bo := startPair(t)
 	nodetest.Decide([]string{"bylaw:proxy-max=1", "bylaw:approve-tie=again"}, ana.House, bo.House)
-	options := []wish.PollOption{{Text: "Red"}, {Person: "Bo"}}
-	tied := ana.do(t, wish.OpenProposal{Title: "Paint", Type: "elect", Options: options})
-	again := ana.do(t, wish.OpenProposal{Title: "Paint again", Type: "approve", Options: options})
-	ana.do(t, wish.CastBallot{Proposal: again, Choices: []string{"Red", "Bo"}})
-	draw := ana.do(t, wish.OpenProposal{Title: "Keys", Type: "draw", Top: 1})
-	motion := ana.do(t, wish.OpenProposal{Title: "Shed", Text: "Build a größere shed now.", Type: "consent"})
-	ana.do(t, wish.CastBallot{Proposal: tied, Choices: []string{"Red", "Bo"}})
-	ana.do(t, wish.Vote{Proposal: motion, Option: "consent"})
+	options := []decide.PollOption{{Text: "Red"}, {Person: "Bo"}}
+	tied := ana.do(t, decide.OpenProposal{Title: "Paint", Type: "elect", Options: options})
+	again := ana.do(t, decide.OpenProposal{Title: "Paint again", Type: "approve", Options: options})
+	ana.do(t, decide.CastBallot{Proposal: again, Choices: []string{"Red", "Bo"}})
+	draw := ana.do(t, decide.OpenProposal{Title: "Keys", Type: "draw", Top: 1})
+	motion := ana.do(t, decide.OpenProposal{Title: "Shed", Text: "Build a größere shed now.", Type: "consent"})
+	ana.do(t, decide.CastBallot{Proposal: tied, Choices: []string{"Red", "Bo"}})
+	ana.do(t, decide.Vote{Proposal: motion, Option: "consent"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	bo.do(t, wish.CastBallot{Proposal: tied, Choices: []string{"#2"}})
-	bo.do(t, wish.SetProxy{Holder: "Ana"})
-	amendment := bo.do(t, wish.ProposeAmendment{Proposal: motion, Text: "Build a kleine shed soon.", Reason: "Cheaper"})
+	bo.do(t, decide.CastBallot{Proposal: tied, Choices: []string{"#2"}})
+	bo.do(t, decide.SetProxy{Holder: "Ana"})
+	amendment := bo.do(t, decide.ProposeAmendment{Proposal: motion, Text: "Build a kleine shed soon.", Reason: "Cheaper"})
 	nodetest.AwaitSame(ana.House, bo.House)
 
 	a := ask(t, ana, api.AmendmentRoute, api.IDRequest{ID: amendment})
@@ -43,7 +44,7 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 	if got := marked.String(); got != "Build a -größere+kleine shed -now+soon." || !a.MayRule {
 		t.Errorf("amendment: %q, %+v", got, a)
 	}
-	ana.do(t, wish.AcceptAmendment{Amendment: amendment, Version: a.Version})
+	ana.do(t, decide.AcceptAmendment{Amendment: amendment, Version: a.Version})
 	p := ask(t, ana, api.ProposalRoute, api.IDRequest{ID: motion})
 	if !p.Mine.Asked || !p.Mine.Ballot.Lapsed || p.Mine.Vote != "" || p.Mine.NoVote != nil || len(p.Silent) != 2 ||
 		p.Poll.Revision != 2 || p.Poll.Amendments[0].Status != "accepted" {
@@ -52,7 +53,7 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 	if drafts := ask(t, ana, api.DraftsRoute, api.DraftsRequest{}).Drafts; len(drafts) != 0 {
 		t.Errorf("the replaced text is listed as a draft: %+v", drafts)
 	}
-	ana.do(t, wish.Vote{Proposal: motion, Option: "consent"})
+	ana.do(t, decide.Vote{Proposal: motion, Option: "consent"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	if mine := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: motion}).Mine; mine.Proxy == nil || mine.Proxy.Name != "Ana" {
 		t.Errorf("Bo's proxy: %+v", mine)
@@ -60,18 +61,18 @@ func TestRunningTellerClosesPollsUnasked(t *testing.T) {
 
 	bo.Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	bo.Await("the results", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 1 })
+	bo.Await("the results", func(v *view.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 1 })
 
 	next := ask(t, bo, api.ProposalRoute, api.IDRequest{ID: again}).Poll.Next.ID.String()
-	if due := ask(t, bo, api.StatusRoute, api.StatusRequest{}).TasksOf(desk.TaskVote); len(due) != 1 || due[0].Proposal.ID.String() != next || !due[0].Proposal.Committed {
+	if due := ask(t, bo, api.StatusRoute, api.StatusRequest{}).TasksOf(decide.TaskVote); len(due) != 1 || due[0].Proposal.ID.String() != next || !due[0].Proposal.Committed {
 		t.Errorf("Bo is not asked to vote in the run-off: %+v", due)
 	}
-	bo.do(t, wish.Comment{About: next, Text: "Red, surely"})
-	bo.do(t, wish.Vote{Proposal: next, Option: "Red"})
+	bo.do(t, market.Comment{About: next, Text: "Red, surely"})
+	bo.do(t, decide.Vote{Proposal: next, Option: "Red"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	bo.Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	bo.Await("the run-off", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+	bo.Await("the run-off", func(v *view.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	if p = ask(t, bo, api.ProposalRoute, api.IDRequest{ID: next}); !p.Result.Option("Red").Won || len(p.Comments) != 1 {
 		t.Errorf("run-off: %+v", p)
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"coop/crdt/rules/proposal"
+	"coop/node/service/decide"
 	"coop/sync/replica"
 )
 
@@ -21,16 +22,17 @@ type VoterWait struct {
 
 // describeVoterWait returns nil unless a sole teller waits for the voters of p.
 func describeVoterWait(pr *Presenter, p proposal.Proposal) *VoterWait {
-	w, waits := pr.VoterWait(p)
+	w, waits := decide.VoterWait(pr.View, p)
 	if !waits {
 		return nil
 	}
 	people := pr.State.People
 	teller, _ := people.Author(people.Tellers[0])
 	out := &VoterWait{
-		Teller: pr.who(teller.ID), Here: pr.IsSoleTeller(), Missing: pr.whosByName(w.Missing), AnyOne: w.AnyOne,
+		Teller: pr.who(teller.ID), Here: decide.IsSoleTeller(pr.View), Missing: pr.whosByName(w.Missing),
+		AnyOne: w.AnyOne,
 	}
-	switch _, closing, _ := pr.ItemTimes(p); {
+	switch _, closing, _ := decide.ItemTimes(pr.View, p); {
 	case !w.Until.IsZero():
 		out.Until = w.Until.UTC()
 	case out.Here: // no node has run since the deadline

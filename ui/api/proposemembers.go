@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/service/decide"
 )
 
 // ProposeMembers opens a proposal to make the given people full members. Each
@@ -22,7 +22,7 @@ func (c *Client) ProposeMembers(ctx context.Context, people []string) (CommandRe
 		names, ids = append(names, m.Name), append(ids, m.ID.String())
 	}
 	effect := proposal.EffectMembers + ":" + strings.Join(ids, ",") // IDs, because a name can be ambiguous
-	return c.Do(ctx, wish.OpenProposal{Title: MembersTitle(names), Effects: []string{effect}})
+	return c.Do(ctx, decide.OpenProposal{Title: MembersTitle(names), Effects: []string{effect}})
 }
 
 // MembersTitle returns the title of a proposal to make people members. It lists

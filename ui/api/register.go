@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/people"
 )
 
 type (
@@ -53,18 +53,18 @@ func getRegister(pr *Presenter, q RegisterRequest) (out RegisterResponse, err er
 	if err != nil {
 		return out, err
 	}
-	var people map[record.ID]desk.Standing
-	people, out.Final = pr.Register(asOf)
-	for id := range people {
+	var folk map[record.ID]people.Standing
+	folk, out.Final = people.Register(pr.View, asOf)
+	for id := range folk {
 		m, _ := pr.State.People.Members.Get(id)
 		page.offer(m)
 	}
 	show := func(m member.Member) Registered {
-		s := people[m.ID]
+		s := folk[m.ID]
 		return Registered{
 			ID: m.ID, Name: m.Name, Standing: s.Status.String(), Joined: s.Joined.UTC(), Since: s.Since.UTC(),
 			Act: s.Act, Decision: pr.decision(s.Decision), Suspended: suspendedAt(pr, s, out.AsOf == nil),
-			Cause: pr.CauseOf(s.Change),
+			Cause: people.CauseOf(pr.View, s.Change),
 		}
 	}
 	out.People, out.Next = convertPage(page, show, func(row Registered) record.ID { return row.ID })

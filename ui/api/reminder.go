@@ -6,8 +6,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/reminder"
+	"coop/node/service"
+	"coop/node/view"
 )
 
 // The endpoints for reminders outside the app.
@@ -59,7 +60,9 @@ type (
 )
 
 // ReminderItems returns what the user can be reminded of outside the app.
-func (pr *Presenter) ReminderItems() []reminder.Item { return pr.Reminders(pr.speaker.Text) }
+func (pr *Presenter) ReminderItems() []reminder.Item {
+	return service.Reminders(pr.View, pr.speaker.Text)
+}
 
 // ReminderSettings describes a device's settings.
 func (pr *Presenter) ReminderSettings(s reminder.Settings) RemindersResponse {
@@ -96,7 +99,7 @@ func (s *Server) reminders(ctx context.Context, _ Nothing) (RemindersResponse, e
 }
 
 func (s *Server) storedReminders(ctx context.Context) (out RemindersResponse, err error) {
-	err = s.readKnown(ctx, func(v *desk.View) error {
+	err = s.readKnown(ctx, func(v *view.View) error {
 		out = s.presenterOf(v).ReminderSettings(s.node.Reminders.Settings())
 		return nil
 	})

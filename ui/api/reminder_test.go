@@ -11,14 +11,17 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/reminder"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
 
-func reminderItems(v *desk.View, zone *time.Location) []reminder.Item {
+func reminderItems(v *view.View, zone *time.Location) []reminder.Item {
 	return api.NewPresenter(v, words.Speaker{Language: words.Window.In(zone)}).ReminderItems()
 }
 
@@ -27,22 +30,22 @@ func TestAnotherNodeDerivesSameReminders(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, zone := others[0], time.FixedZone("", 7*3600+7*60)
 	closes := ana.Now().Add(48 * time.Hour).Truncate(time.Hour)
-	open := wish.OpenOrder{Title: "Week 20", Closes: closes.Local().Format("2006-01-02 15:04")}
+	open := orders.OpenOrder{Title: "Week 20", Closes: closes.Local().Format("2006-01-02 15:04")}
 	open.File, open.Unit = []byte("supplier,code,name,price,unit\nMill,flour,Flour,1.50,1 kg\n"), "euro"
 	ana.Does(open)
-	fridge := ana.Does(wish.OpenProposal{Title: "Fridge"})
+	fridge := ana.Does(decide.OpenProposal{Title: "Fridge"})
 	jam, _ := ana.Offers("Jam")
-	ana.Does(wish.Pay{Who: "Bo", Amount: "3", Unit: "euro"})
+	ana.Does(payments.Pay{Who: "Bo", Amount: "3", Unit: "euro"})
 
 	var week record.ID
 	list := func(now time.Time) (text string) {
 		t.Helper()
 		nodetest.AwaitSame(ana, bo)
-		own := nodetest.Ask(bo, func(v *desk.View) []reminder.Item { v.Now = now; return reminderItems(v, zone) })
-		device, ignored := bo.See().Device, bo.See().Ignored()
-		derived := nodetest.Ask(ana, func(v *desk.View) []reminder.Item {
+		own := nodetest.Ask(bo, func(v *view.View) []reminder.Item { v.Now = now; return reminderItems(v, zone) })
+		device, ignored := bo.See().Device, service.Ignored(bo.See())
+		derived := nodetest.Ask(ana, func(v *view.View) []reminder.Item {
 			v.Now = now
-			return reminderItems(v.OfDevice(device, ignored), zone)
+			return reminderItems(service.OfDevice(v, device, ignored), zone)
 		})
 		for _, item := range derived {
 			if text += fmt.Sprintln(item.Topic, item.Text); item.Topic == reminder.Orders {
@@ -68,9 +71,9 @@ func TestAnotherNodeDerivesSameReminders(t *testing.T) {
 	check(list(closes.Add(-time.Minute)), true, append(avoidable, "money Ana sent you €3.00")...)
 	check(list(closes.AddDate(0, 0, 7)), false, "Jam")
 
-	bo.Does(wish.FillBasket{Order: week.String(), Lines: []wish.BasketLine{{Code: "flour", Count: "2"}}})
+	bo.Does(orders.FillBasket{Order: week.String(), Lines: []orders.BasketLine{{Code: "flour", Count: "2"}}})
 	bo.Votes(fridge, proposal.Yes)
-	if err := bo.Hear(t.Context(), jam.String(), desk.Quiet); err != nil {
+	if err := bo.Hear(t.Context(), jam.String(), view.Quiet); err != nil {
 		t.Fatal(err)
 	}
 	check(list(closes.Add(-time.Minute)), false, avoidable...)
@@ -79,10 +82,10 @@ func TestAnotherNodeDerivesSameReminders(t *testing.T) {
 // TestVoteIsRemindedOnLastDay checks that a long shortest voting period does not use up the reminder of the deadline.
 func TestVoteIsRemindedOnLastDay(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
-	ana.Votes(ana.Does(wish.OpenProposal{Title: "Slower", Effects: []string{"bylaw:shortest-days=7"}}), proposal.Yes)
-	fridge := ana.Does(wish.OpenProposal{Title: "Fridge"})
+	ana.Votes(ana.Does(decide.OpenProposal{Title: "Slower", Effects: []string{"bylaw:shortest-days=7"}}), proposal.Yes)
+	fridge := ana.Does(decide.OpenProposal{Title: "Fridge"})
 	key := func(left time.Duration) string {
-		return nodetest.Ask(ana, func(v *desk.View) string {
+		return nodetest.Ask(ana, func(v *view.View) string {
 			p, _ := v.State.Proposals.Proposals.Get(fridge)
 			v.Now = time.UnixMilli(p.Over(v.State.People, p.Opened)).Add(-left)
 			for _, item := range reminderItems(v, time.UTC) {
@@ -105,10 +108,10 @@ func TestRemindersNeedNoOwnersDevice(t *testing.T) {
 	tier.Race(t)
 	_, ana, _ := nodetest.Willow(t, true)
 	ana.Busy(1, 300, "Jam")
-	topics := nodetest.Ask(ana, func(v *desk.View) map[string]int {
+	topics := nodetest.Ask(ana, func(v *view.View) map[string]int {
 		topics := map[string]int{}
 		for device := range v.State.People.Devices.All() {
-			other := v.OfDevice(device, nil)
+			other := service.OfDevice(v, device, nil)
 			for _, item := range reminderItems(other, time.UTC) {
 				topics[item.Topic]++
 			}

@@ -7,7 +7,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/peers"
+	"coop/node/view"
 )
 
 type (
@@ -21,7 +22,7 @@ type (
 // remove deletes the data directory if [Presenter.checkRemoval] allows it.
 func (s *Server) remove(ctx context.Context, q RemoveRequest) (Nothing, error) {
 	var why error
-	asked := s.node.Read(ctx, func(v *desk.View) { why = s.presenterOf(v).checkRemoval(q) })
+	asked := s.node.Read(ctx, func(v *view.View) { why = s.presenterOf(v).checkRemoval(q) })
 	if err := errors.Join(asked, why); err != nil {
 		return Nothing{}, err
 	}
@@ -37,7 +38,7 @@ func (pr *Presenter) checkRemoval(q RemoveRequest) error {
 	if !pr.WasAdmitted() {
 		return nil
 	}
-	kept := len(pr.Kept())
+	kept := len(peers.Kept(pr.View))
 	switch {
 	case q.Coop != pr.State.People.Name:
 		return reason.New("remove/name", pr.State.People.Name)

@@ -11,9 +11,10 @@ import (
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
-	"coop/node/desk"
 	"coop/node/report"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/books"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -138,7 +139,7 @@ type (
 )
 
 func getReport(pr *Presenter, q ReportRequest) (out ReportResponse, err error) {
-	unit, err := desk.FindUnit(pr.State, q.Unit)
+	unit, err := view.FindUnit(pr.State, q.Unit)
 	if err != nil {
 		return out, err
 	}
@@ -147,7 +148,7 @@ func getReport(pr *Presenter, q ReportRequest) (out ReportResponse, err error) {
 		return out, err
 	}
 	w := reportWriter{pr: pr, unit: unit.Code}
-	out.Unit, out.Heard, out.Circulation = unit.Code, pr.localize(pr.HeardOf()), w.circulation(r.Circulation)
+	out.Unit, out.Heard, out.Circulation = unit.Code, pr.localize(peers.HeardOf(pr.View)), w.circulation(r.Circulation)
 	assetNames := maps.Clone(debtNames)
 	if !pr.State.People.Has(member.ClientWork) {
 		assetNames[report.Suppliers] = reason.New("report/supplier-advances")
@@ -197,7 +198,7 @@ func buildReport(pr *Presenter, unit string, q ReportRequest, out *ReportRespons
 }
 
 func debtsAfterDues(pr *Presenter, unit string, limit int) DebtList {
-	if after := facts.DebtsAfterDues(pr.View, unit); after != nil {
+	if after := books.DebtsAfterDues(pr.View, unit); after != nil {
 		return reportWriter{pr: pr, unit: unit}.debts(after, limit)
 	}
 	return DebtList{}
@@ -211,7 +212,7 @@ func reportSpan(pr *Presenter, q ReportRequest, out *ReportResponse) (report.Spa
 		if typed == "" {
 			return otherwise, nil, nil
 		}
-		p, err := desk.FindPeriod(pr.State, typed)
+		p, err := books.FindPeriod(pr.State, typed)
 		return p.Number, new(describePeriod(pr, p)), err
 	}
 	first, from, err := resolve(q.From, whole.First)

@@ -12,9 +12,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/format/sheet"
 	"coop/node/report"
+	"coop/node/view"
 )
 
 // AccountsFileRequest requests the co-op's own books as a file.
@@ -61,7 +61,7 @@ func (s *Server) writeAccountsFile(ctx context.Context, q AccountsFileRequest, t
 		return reason.New("report/accounts-format", q.Format)
 	}
 	var file accountsFile
-	err := s.readKnown(ctx, func(v *desk.View) error {
+	err := s.readKnown(ctx, func(v *view.View) error {
 		w, err := newYearWriter(s.presenterOf(v), YearReportRequest{q.Year, q.Unit})
 		if err != nil {
 			return err

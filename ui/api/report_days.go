@@ -6,9 +6,10 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
 	"coop/node/format/sheet"
 	"coop/node/report"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -76,7 +77,7 @@ func daysTitle(unit, first, last string) *reason.Reason {
 }
 
 func getTrading(pr *Presenter, q TradingRequest) (out TradingResponse, err error) {
-	unit, err := desk.FindUnit(pr.State, q.Unit)
+	unit, err := view.FindUnit(pr.State, q.Unit)
 	if err != nil {
 		return out, err
 	}
@@ -84,7 +85,7 @@ func getTrading(pr *Presenter, q TradingRequest) (out TradingResponse, err error
 	if err != nil {
 		return out, err
 	}
-	out = TradingResponse{Traded: []Trader{}, Idle: []Trader{}, Heard: pr.localize(pr.HeardOf())}
+	out = TradingResponse{Traded: []Trader{}, Idle: []Trader{}, Heard: pr.localize(peers.HeardOf(pr.View))}
 	out.Unit, out.Unconfirmed = unit.Code, unconfirmedPayments(pr, unit.Code)
 	out.FirstDay, out.LastDay = formatReportDays(days)
 	out.Unaccepted = unacceptedSlips(pr, unit.Code, days)

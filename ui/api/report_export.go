@@ -9,8 +9,10 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
 	"coop/node/report"
+	"coop/node/service"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // LedgerFileRequest requests the whole ledger in another program's format.
@@ -35,7 +37,7 @@ func (s *Server) writeLedgerFile(ctx context.Context, q LedgerFileRequest, to io
 		return reason.New("report/format", q.Format)
 	}
 	var export report.Export
-	err := s.readKnown(ctx, func(v *desk.View) error {
+	err := s.readKnown(ctx, func(v *view.View) error {
 		export = s.exportOf(v)
 		return nil
 	})
@@ -47,11 +49,11 @@ func (s *Server) writeLedgerFile(ctx context.Context, q LedgerFileRequest, to io
 }
 
 // exportOf returns an export that stays valid outside the event loop. It looks up now whatever needs the history.
-func (s *Server) exportOf(v *desk.View) report.Export {
+func (s *Server) exportOf(v *view.View) report.Export {
 	budgets := map[record.ID]string{}
 	for _, u := range v.State.People.Units {
 		for _, p := range v.State.Ledger.Statement(ledger.Treasury(v.State.People, u.Code), 0) {
-			if purpose := v.PaymentPurpose(p); purpose != "" {
+			if purpose := payments.PaymentPurpose(v, p); purpose != "" {
 				budgets[p.ID] = purpose
 			}
 		}
@@ -65,7 +67,7 @@ func (s *Server) exportOf(v *desk.View) report.Export {
 	pr := s.detachedView(v)
 	return report.Export{
 		State: v.State, Founded: now.recordTime(v.State.People.Coop), Zone: time.Local, Hidden: hidden,
-		Name:    func(owner record.ID) string { return desk.NameOf(pr.State, owner) },
+		Name:    func(owner record.ID) string { return view.NameOf(pr.State, owner) },
 		Purpose: purposeOr(pr, func(p ledger.Payment) string { return budgets[p.ID] }),
 	}
 }
@@ -81,6 +83,6 @@ func purposeOr(pr *Presenter, otherwise func(ledger.Payment) string) func(ledger
 }
 
 // detachedView returns a view that has only the state, and so stays valid outside the event loop.
-func (s *Server) detachedView(v *desk.View) *Presenter {
-	return s.presenterOf(&desk.View{Subjects: desk.Subjects, State: v.State, Me: v.Me, Device: v.Device, Now: v.Now})
+func (s *Server) detachedView(v *view.View) *Presenter {
+	return s.presenterOf(&view.View{Subjects: service.Subjects, State: v.State, Me: v.Me, Device: v.Device, Now: v.Now})
 }

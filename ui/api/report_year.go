@@ -8,9 +8,11 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/year"
-	"coop/node/desk"
 	"coop/node/report"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/service/years"
+	"coop/node/view"
 )
 
 type (
@@ -92,17 +94,18 @@ type yearWriter struct {
 }
 
 func newYearWriter(pr *Presenter, q YearReportRequest) (yearWriter, error) {
-	unit, badUnit := desk.FindUnit(pr.State, cmp.Or(q.Unit, pr.accountingUnit()))
-	y, badYear := pr.FindYear(q.Year)
+	unit, badUnit := view.FindUnit(pr.State, cmp.Or(q.Unit, pr.accountingUnit()))
+	y, badYear := years.FindYear(pr.View, q.Year)
 	if err := cmp.Or(badUnit, badYear); err != nil {
 		return yearWriter{}, err
 	}
 	scope := ReportScope{
 		Year: pr.financialYear(y), Unit: unit.Code, SecondView: !pr.State.People.Has(member.FinancialYears),
-		Unconfirmed: unconfirmedPayments(pr, unit.Code), Heard: pr.localize(pr.HeardOf()),
+		Unconfirmed: unconfirmedPayments(pr, unit.Code), Heard: pr.localize(peers.HeardOf(pr.View)),
 	}
-	export := report.Export{State: pr.State, Purpose: purposeOr(pr, pr.PaymentPurpose),
-		Name: func(owner record.ID) string { return desk.NameOf(pr.State, owner) }}
+	export := report.Export{State: pr.State,
+		Purpose: purposeOr(pr, func(p ledger.Payment) string { return payments.PaymentPurpose(pr.View, p) }),
+		Name:    func(owner record.ID) string { return view.NameOf(pr.State, owner) }}
 	names := reportWriter{pr, unit.Code, pr.State.Committed.YearEnv().Chart(y)}
 	return yearWriter{names, y, report.BooksOf(pr.State.Committed, unit.Code), scope, export.Describe}, nil
 }
@@ -118,7 +121,7 @@ func (pr *Presenter) accountingUnit() string {
 
 // FirstUnitInUse returns the first of the co-op's currencies that has an account, or "".
 func (pr *Presenter) FirstUnitInUse() string {
-	for _, unit := range desk.Units(pr.State) {
+	for _, unit := range view.Units(pr.State) {
 		for k := range pr.State.Committed.Ledger.Accounts.All() {
 			if k.Unit == unit {
 				return unit
@@ -147,7 +150,7 @@ func (w yearWriter) annual() YearReportResponse {
 		Income: w.section(r.Income), Spending: w.section(r.Spending), Moved: w.section(r.Moved),
 		Surplus: w.figure(r.Surplus),
 	}
-	if day := wish.StatedOpening(w.pr.View, out.Unit).Day; day >= w.pr.State.YearEnv().Before(w.year).FirstDay() {
+	if day := years.StatedOpening(w.pr.View, out.Unit).Day; day >= w.pr.State.YearEnv().Before(w.year).FirstDay() {
 		out.Partial = w.pr.localize(reason.New("report/partial", day.String()))
 	}
 	if r.Late.Amount != 0 || r.Late.Previous != 0 {

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/format/sheet"
 	"coop/node/report"
+	"coop/node/service/years"
 	"coop/ui/api/internal/zipfile"
 )
 
@@ -68,7 +69,7 @@ func (f accountsFile) gaps() (lines []string) {
 		return nil
 	}
 	pr := f.writer.pr
-	for i, g := range pr.YearGaps(f.writer.year) {
+	for i, g := range years.YearGaps(pr.View, f.writer.year) {
 		if i == 0 {
 			lines = []string{"", heading(pr.speaker, reason.New("report/zip-gaps"))}
 		}

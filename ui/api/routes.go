@@ -2,7 +2,7 @@ package api
 
 import (
 	"coop/node/archive"
-	"coop/node/wish"
+	"coop/node/service/tellers"
 )
 
 // The endpoints other than commands. See [Commands] for those.
@@ -144,10 +144,10 @@ var (
 		Acts: true, Guarded: true, Does: "delete an imported history"})
 
 	ReplaceTellersRoute = call((*Server).replaceTellers,
-		Route[wish.ReplaceTellers, ReseatResponse]{Path: "replace-tellers",
+		Route[tellers.ReplaceTellers, ReseatResponse]{Path: "replace-tellers",
 			Acts: true, Does: "start a forced change of lost tellers"})
 	SignReseatRoute = call((*Server).signForcedChange,
-		Route[wish.SignForcedChange, ReseatResponse]{Path: "sign-reseat", Acts: true,
+		Route[tellers.SignForcedChange, ReseatResponse]{Path: "sign-reseat", Acts: true,
 			Does: "inspect or sign a forced change of tellers"})
 
 	KeysRoute = query(getKeys, Route[Nothing, KeysResponse]{Path: "keys", Outside: true,

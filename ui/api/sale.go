@@ -9,7 +9,10 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 type (
@@ -99,7 +102,7 @@ type (
 )
 
 // Name returns the title of a line with its size.
-func (l SaleLine) Name() string { return desk.WithSize(l.Title, l.Size) }
+func (l SaleLine) Name() string { return orders.WithSize(l.Title, l.Size) }
 
 // Pickup returns when the first of its goods that have a day are collected, or nil.
 func (x Sale) Pickup() *time.Time {
@@ -117,7 +120,7 @@ func (r CustomerRequest) Pickup() *time.Time { return Sale{Lines: r.Lines}.Picku
 // saleDue returns what is due on a sale, and the sum of its waiting entries. A debt lasts until its payment is
 // confirmed, but a refund counts from its first signature, so that nobody returns the money twice.
 func (pr *Presenter) saleDue(x sale.Sale) (due, waiting int64) {
-	left := desk.StillDue(pr.State, x)
+	left := debts.StillDue(pr.State, x)
 	if due = x.Due(); due < 0 || left < 0 {
 		due = min(0, left)
 	}
@@ -142,7 +145,7 @@ func (pr *Presenter) sale(x sale.Sale) Sale {
 	committed, _ := pr.State.Committed.Sales.Sales.Get(x.ID)
 	due, waiting := pr.saleDue(x)
 	out := Sale{
-		ID: x.ID, Reference: desk.SaleReference(x.Source), Source: x.Source, Time: time.UnixMilli(x.Time).UTC(),
+		ID: x.ID, Reference: view.SaleReference(x.Source), Source: x.Source, Time: time.UnixMilli(x.Time).UTC(),
 		Status: string(x.Status), Payment: salePayment(x, due), By: pr.who(x.By), Payee: pr.who(x.Payee), Unit: x.Unit,
 		Amount: pr.amount(x.Amount, x.Unit), Paid: pr.amount(x.Paid, x.Unit), Due: pr.amount(due, x.Unit),
 		Closed: timeOf(x.Closed), Committed: committed.Status == x.Status, Invoiced: x.Invoiced(),
@@ -166,9 +169,9 @@ func (pr *Presenter) sale(x sale.Sale) Sale {
 func (pr *Presenter) saleLine(l sale.Line) SaleLine {
 	g, a := l.Goods, order.Article{Per: l.Goods.Per}
 	out := SaleLine{
-		Title: desk.SaleLineTitle(pr.State, l), Quantity: quantityOf(a, g.Quantity), Weighed: a.Weighed(),
+		Title: view.SaleLineTitle(pr.State, l), Quantity: quantityOf(a, g.Quantity), Weighed: a.Weighed(),
 		Order: pr.item(g.Order), Code: g.Code, From: timeOf(g.From), Until: timeOf(g.Until),
-		Size: desk.SizeOf(pr.State, g), Pickup: timeOf(pr.State.Orders.PlanOf(g.Order).Pickup),
+		Size: sales.SizeOf(pr.State, g), Pickup: timeOf(pr.State.Orders.PlanOf(g.Order).Pickup),
 	}
 	if g.IsListing() {
 		out.Listing = &g.Listing
@@ -186,24 +189,24 @@ func listSales(pr *Presenter, q SalesRequest) (out SalesResponse, err error) {
 		toHandOver := x.Status == sale.Open && !pr.isPlanned(x)
 		return (!q.Unpaid || unpaid(x)) && (!q.Open || toHandOver) && (!q.Mine || x.By == pr.Me.ID)
 	})
-	out.Sales, out.Next, err = pageByRank(pr, q.Page, matching, desk.FindSale,
+	out.Sales, out.Next, err = pageByRank(pr, q.Page, matching, view.FindSale,
 		func(x sale.Sale) (int64, record.ID) { return x.Number, x.ID }, pr.sale)
 	return out, err
 }
 
 func getSale(pr *Presenter, q IDRequest) (out SaleResponse, err error) {
 	s := pr.State
-	x, err := desk.FindSale(s, q.ID)
+	x, err := view.FindSale(s, q.ID)
 	if err != nil {
 		return out, err
 	}
 	out = SaleResponse{
 		Sale: pr.sale(x), Payments: []SalePayment{}, MayPay: bank.SignersOf(s.People).IsTreasurer(pr.Me.ID),
 		MayManage:  x.Status != sale.Cancelled && x.MayManage(s.People, pr.Me),
-		Advance:    desk.NewOutlook(&s.Acts).DueInAdvance(x),
+		Advance:    sales.NewOutlook(&s.Acts).DueInAdvance(x),
 		MayPayCash: !x.Own && s.People.MayBuy(pr.Me) && !pr.Me.Holds(member.Auditor),
 	}
-	for _, k := range append(slices.Collect(s.Sales.Payments(x.ID)), desk.WaitingForSale(s, x.ID)...) {
+	for _, k := range append(slices.Collect(s.Sales.Payments(x.ID)), debts.WaitingForSale(s, x.ID)...) {
 		out.Payments = append(out.Payments, SalePayment{
 			s.Bank.PaymentOf(k), k.Day.String(), pr.amount(k.Amount, x.Unit), pr.who(k.Account), !s.Bank.Posted.Has(k),
 		})
@@ -221,8 +224,8 @@ func getSale(pr *Presenter, q IDRequest) (out SaleResponse, err error) {
 	}
 	out.Receipt = pr.taxReceipt(x)
 	if x.Due() != 0 {
-		out.MaybePaid = pr.possiblePayments(desk.UnpaidSale(x))
+		out.MaybePaid = pr.possiblePayments(debts.UnpaidSale(x))
 	}
-	out.Warnings = appendEach(out.Warnings, pr.SaleWarnings(x), pr.localize)
+	out.Warnings = appendEach(out.Warnings, sales.SaleWarnings(pr.View, x), pr.localize)
 	return out, nil
 }

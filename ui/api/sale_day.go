@@ -10,9 +10,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
-	"coop/node/wish"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
 	"coop/ui/words"
 )
 
@@ -70,7 +70,7 @@ type (
 )
 
 func getSaleDay(pr *Presenter, q SaleDayRequest) (out SaleDayResponse, err error) {
-	if days := pr.SaleDays(); q.ID == "" && len(days) == 0 {
+	if days := sales.SaleDays(pr.View); q.ID == "" && len(days) == 0 {
 		return out, reason.New("sale/no-day")
 	} else if q.ID == "" {
 		q.ID = days[0].ID.String()
@@ -83,8 +83,8 @@ func getSaleDay(pr *Presenter, q SaleDayRequest) (out SaleDayResponse, err error
 		Members:   nonNil(o.Members),
 		Customers: dayCustomers(pr, o), Takings: takingsOf(pr, o), Unreadable: pr.localize(pr.UnreadableRequests())}
 	addOtherPlaces(pr, o.ID, out.Make)
-	out.Unplaced = pr.localize(pr.UnplacedStanding(o.ID))
-	for _, r := range pr.RequestsFor(o.ID) {
+	out.Unplaced = pr.localize(sales.UnplacedStanding(pr.View, o.ID))
+	for _, r := range sales.RequestsFor(pr.View, o.ID) {
 		out.Requests = append(out.Requests, describeRequest(pr, r))
 	}
 	return out, nil
@@ -98,7 +98,7 @@ func (pr *Presenter) JoinOrders(orders []OrderResponse) SaleDayResponse {
 		Members: dayMembers(orders), Unreadable: pr.localize(pr.UnreadableRequests())}
 	requested := map[record.ID]bool{}
 	for _, o := range orders {
-		for _, r := range pr.RequestsFor(o.ID) {
+		for _, r := range sales.RequestsFor(pr.View, o.ID) {
 			requested[r.ID] = true
 		}
 	}
@@ -153,12 +153,12 @@ func salesOf(pr *Presenter, orders []OrderResponse) (all []sale.Sale) {
 
 func addOtherPlaces(pr *Presenter, id record.ID, products []DayProduct) {
 	o, _ := pr.State.Orders.Orders.Get(id)
-	elsewhere := facts.OrderedElsewhere(pr.View, id)
+	elsewhere := sales.OrderedElsewhere(pr.View, id)
 	for i, p := range products {
 		if n := elsewhere[order.CodeKey(p.Code)]; n > 0 {
 			offer, _ := pr.State.Orders.FindOffer(o, p.Code)
 			products[i].Elsewhere = quantityOf(offer.Article, n)
-			products[i].Warning = pr.localize(facts.AboveDayLimit(pr.View, sale.Goods{Order: id, Code: p.Code}))
+			products[i].Warning = pr.localize(sales.AboveDayLimit(pr.View, sale.Goods{Order: id, Code: p.Code}))
 		}
 	}
 }
@@ -167,7 +167,7 @@ func addOtherPlaces(pr *Presenter, id record.ID, products []DayProduct) {
 func withoutRounding(pr *Presenter, o OrderResponse, a OrderArticle) OrderArticle {
 	loose := order.Article{Per: order.Kilogram}
 	grams := func(kilograms string) int64 {
-		n, _ := wish.ReadQuantity(loose, kilograms)
+		n, _ := orders.ReadQuantity(loose, kilograms)
 		return n
 	}
 	if !a.Loose || a.Ordered != a.Count {
@@ -200,16 +200,16 @@ func dayProducts(pr *Presenter, o OrderResponse) []DayProduct {
 	all, byName := []DayProduct{}, words.Order()
 	for _, a := range o.Articles {
 		if a = withoutRounding(pr, o, a); a.Ordered != "0" || a.Delivered != "0" || a.Count != "0" {
-			name := desk.WithSize(a.Name, desk.Product{Measure: a.Measure, Weighed: a.Weighed}.Size())
+			name := orders.WithSize(a.Name, sales.Product{Measure: a.Measure, Weighed: a.Weighed}.Size())
 			all = append(all,
 				DayProduct{a.Code, name, a.Weighed, a.Ordered, a.Delivered, a.Surplus, a.MeasuredIn != "", "", nil})
 		}
 	}
-	wanted, orders := len(all), &pr.State.Orders
-	if day, _ := orders.Orders.Get(o.ID); day.Status > order.Open && !day.Status.Final() && orders.SellsOwn(day) {
-		for a := range orders.Offered(day) {
+	wanted, book := len(all), &pr.State.Orders
+	if day, _ := book.Orders.Get(o.ID); day.Status > order.Open && !day.Status.Final() && book.SellsOwn(day) {
+		for a := range book.Offered(day) {
 			if !slices.ContainsFunc(all[:wanted], func(p DayProduct) bool { return p.Code == a.Code }) {
-				name := desk.WithSize(a.Name, desk.Product{Measure: a.Measure, Weighed: a.Weighed()}.Size())
+				name := orders.WithSize(a.Name, sales.Product{Measure: a.Measure, Weighed: a.Weighed()}.Size())
 				all = append(all, DayProduct{a.Code, name, a.Weighed(), "0", "0", "0", false, "", nil})
 			}
 		}
@@ -225,9 +225,9 @@ func dayCustomers(pr *Presenter, orders ...OrderResponse) []DayCustomer {
 	all := []DayCustomer{}
 	known := pr.knownCustomers()
 	byName := words.Order()
-	outlook := desk.NewOutlook(&pr.State.Acts)
+	outlook := sales.NewOutlook(&pr.State.Acts)
 	for _, x := range salesOf(pr, orders) {
-		due := desk.StillDue(pr.State, x)
+		due := debts.StillDue(pr.State, x)
 		if x.Status == sale.Cancelled && due == 0 {
 			continue
 		}
@@ -264,20 +264,20 @@ func takingsOf(pr *Presenter, orders ...OrderResponse) Takings {
 		if !counted[x.Lines[first].Goods.Order] {
 			continue
 		}
-		for _, k := range slices.AppendSeq(desk.WaitingForSale(s, x.ID), s.Sales.Payments(x.ID)) {
+		for _, k := range slices.AppendSeq(debts.WaitingForSale(s, x.ID), s.Sales.Payments(x.ID)) {
 			if s.Ledger.KindOf(k.Account) == ledger.OwnerCash {
 				cash += k.Amount
 			}
 		}
-		due := desk.StillDue(s, x)
+		due := debts.StillDue(s, x)
 		paid += x.Paid + x.Due() - due // with the entries that wait, or are moving to it
 		unpaid, toRefund = unpaid+max(0, due), toRefund+max(0, -due)
 	}
 	in := func(n int64) string { return pr.amount(n, o.Unit) }
 	total := members + paid + unpaid - toRefund
-	day := pr.TillDay(o.ID)
+	day := sales.TillDay(pr.View, o.ID)
 	return Takings{in(total), in(members), in(cash), in(paid - cash), in(unpaid), in(toRefund),
-		in(desk.CashTaken(s, o.Unit, day)), day.String()}
+		in(sales.CashTaken(s, o.Unit, day)), day.String()}
 }
 
 // membersTakings returns what the members pay for a day from their accounts, and what they are asked for beyond that.

@@ -7,7 +7,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/deal"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api/internal/ical"
 )
 
@@ -26,7 +27,7 @@ func (pr *Presenter) saleBookings(on record.ID, from, until int64) (all []SaleBo
 			g := l.Goods
 			if x.Status != sale.Cancelled && g.From != 0 && g.From < until && g.Until > from &&
 				(on == g.Listing || on == record.ID{}) {
-				all = append(all, SaleBooking{x.ID, desk.SaleReference(x.Source), pr.saleLine(l)})
+				all = append(all, SaleBooking{x.ID, view.SaleReference(x.Source), pr.saleLine(l)})
 			}
 		}
 	}
@@ -36,7 +37,7 @@ func (pr *Presenter) saleBookings(on record.ID, from, until int64) (all []SaleBo
 
 func salesBooking(pr *Presenter, on record.ID, after int64) (all []sale.Sale) {
 	if on == (record.ID{}) {
-		return pr.BookedSales()
+		return sales.BookedSales(pr.View)
 	}
 	seen := map[record.ID]bool{}
 	for b := range pr.State.Deals.Bookings(on, after) {
@@ -53,15 +54,15 @@ func salesBooking(pr *Presenter, on record.ID, after int64) (all []sale.Sale) {
 // writeSaleEvents writes the periods that customers have booked with the user.
 func writeSaleEvents(w *ical.Writer, pr *Presenter) {
 	oldest := w.Oldest().UnixMilli()
-	for _, x := range pr.BookedSales() {
+	for _, x := range sales.BookedSales(pr.View) {
 		for i, l := range x.Lines {
-			more := []string{ical.Moment("DTEND", l.Goods.Until), "DESCRIPTION:" + desk.SaleReference(x.Source)}
+			more := []string{ical.Moment("DTEND", l.Goods.Until), "DESCRIPTION:" + view.SaleReference(x.Source)}
 			if x.Status == sale.Cancelled {
 				more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
 			}
 			start := ical.Moment("DTSTART", l.Goods.From)
 			if l.Goods.Until >= oldest {
-				w.Event("sale-"+strconv.Itoa(i), x.ID, start, desk.SaleLineTitle(pr.State, l), more...)
+				w.Event("sale-"+strconv.Itoa(i), x.ID, start, view.SaleLineTitle(pr.State, l), more...)
 			}
 		}
 	}

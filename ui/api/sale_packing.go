@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/sale"
 	"coop/internal/scale"
+	"coop/node/service/orders"
 )
 
 // maxPackedSales is how many sales an order's packing list has.
@@ -116,7 +117,7 @@ func (pr *Presenter) shelfSales(day string, listed []Sale) (all []Sale) {
 func (pr *Presenter) FirstPickup(x sale.Sale) (first time.Time) {
 	for _, l := range x.Lines {
 		o, _ := pr.State.Orders.Orders.Get(l.Goods.Order)
-		if at, ok := pr.PickupOf(o); ok && (first.IsZero() || at.Before(first)) {
+		if at, ok := orders.PickupOf(pr.View, o); ok && (first.IsZero() || at.Before(first)) {
 			first = at
 		}
 	}

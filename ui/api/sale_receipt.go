@@ -11,7 +11,10 @@ import (
 	"coop/crdt/rules/sale"
 	"coop/internal/scale"
 	"coop/node/customer"
-	"coop/node/desk"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 type (
@@ -52,7 +55,7 @@ type (
 func (pr *Presenter) Receipt(r customer.Receipt) PublicReceipt {
 	w := newReplyWriter(pr, r.Request)
 	x, sold := pr.State.Committed.Sales.BySource(r.ID)
-	out := PublicReceipt{Status: "received", Name: r.Customer.Name, Reference: desk.SaleReference(r.ID),
+	out := PublicReceipt{Status: "received", Name: r.Customer.Name, Reference: view.SaleReference(r.ID),
 		MayCancel: !r.Cancelled && ((sold && x.Status == sale.Open) || (!sold && !r.Refused))}
 	if sold {
 		w.addSale(&out, x, r.Items)
@@ -79,7 +82,7 @@ func (pr *Presenter) Receipt(r customer.Receipt) PublicReceipt {
 		out.MayCancel = out.MayCancel && (!ordered || o.Status == order.Open) &&
 			(deadline.IsZero() || deadline.After(pr.Now))
 		if at := pr.State.Committed.Orders.PlanOf(o.ID).Pickup; at != 0 && time.UnixMilli(at).After(out.Pickup) {
-			out.Pickup, out.Place = time.UnixMilli(at), desk.PickupPlace(pr.State.Committed, o)
+			out.Pickup, out.Place = time.UnixMilli(at), orders.PickupPlace(pr.State.Committed, o)
 		}
 	}
 	switch {
@@ -122,12 +125,12 @@ func (w replyWriter) quantity(per, n int64) string {
 	return w.language.Number(quantityOf(a, n)) + " ×"
 }
 
-func (w replyWriter) addItems(out *PublicReceipt, items []desk.SaleItem) {
+func (w replyWriter) addItems(out *PublicReceipt, items []view.SaleItem) {
 	var total int64
 	priced := true
 	for _, item := range items {
 		seen := item.Seen
-		l := ReceiptLine{Goods: w.quantity(seen.Per, item.Quantity) + " " + desk.WithSize(seen.Title, seen.Size)}
+		l := ReceiptLine{Goods: w.quantity(seen.Per, item.Quantity) + " " + orders.WithSize(seen.Title, seen.Size)}
 		if !item.From.IsZero() {
 			l.Period = w.period(item.From, item.Until)
 		}
@@ -149,36 +152,36 @@ func (w replyWriter) measured(x sale.Sale, l sale.Line) string {
 	if n == 0 {
 		return ""
 	}
-	unit := scale.Unit(desk.SizeOf(w.State, g))
+	unit := scale.Unit(sales.SizeOf(w.State, g))
 	return ", " + w.language.Number(scale.Format(n, unit)) + " " + unit
 }
 
 // wasLeftOut reports whether a sale was accepted without one of the items that its customer asked for.
-func (w replyWriter) wasLeftOut(x sale.Sale, items []desk.SaleItem, seen desk.SeenItem) bool {
+func (w replyWriter) wasLeftOut(x sale.Sale, items []view.SaleItem, seen view.SeenItem) bool {
 	sells := func(l sale.Line) bool {
 		return (seen.Code != "" && l.Goods.Order == seen.Order && l.Goods.Code == seen.Code) ||
-			(seen.Code == "" && desk.SaleLineTitle(w.State, l) == seen.Title)
+			(seen.Code == "" && view.SaleLineTitle(w.State, l) == seen.Title)
 	}
 	return seen.Title != "" && len(x.Lines) < len(items) && !slices.ContainsFunc(x.Lines, sells)
 }
 
 // addSale adds the lines of a sale. items has the prices of the goods that are not from an order.
-func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleItem) {
-	sales := &w.State.Sales
+func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []view.SaleItem) {
+	all := &w.State.Sales
 	if committed, _ := w.State.Committed.Sales.Sales.Get(x.ID); committed.Amount == x.Amount && committed.ID == x.ID {
-		sales = &w.State.Committed.Sales
+		all = &w.State.Committed.Sales
 	}
-	bill, billed := sales.BillOf(x.ID)
+	bill, billed := all.BillOf(x.ID)
 	other := x.Amount
 	itemized := true
-	outlook := desk.NewOutlook(&w.State.Acts)
+	outlook := sales.NewOutlook(&w.State.Acts)
 	for i, sold := range x.Lines {
 		g, name := sold.Goods, w.saleLine(sold).Name()
 		l := ReceiptLine{Goods: w.quantity(g.Per, g.Quantity) + " " + name}
 		if g.From != 0 {
 			l.Period = w.period(time.UnixMilli(g.From), time.UnixMilli(g.Until))
 		}
-		charge, known := desk.SeenCharge(items, sold)
+		charge, known := view.SeenCharge(items, sold)
 		if x.Invoiced() && len(items) == len(x.Lines) && x.Status != sale.Cancelled {
 			seen, length := items[i].Seen, items[i].Until.Sub(items[i].From)
 			charge, known = seen.Charge, seen.Priced && length.Milliseconds() == g.Until-g.From
@@ -209,7 +212,7 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 	}
 	for _, item := range items {
 		if w.wasLeftOut(x, items, item.Seen) {
-			name := desk.WithSize(item.Seen.Title, item.Seen.Size)
+			name := orders.WithSize(item.Seen.Title, item.Seen.Size)
 			out.Lines = append(out.Lines, ReceiptLine{Goods: w.quantity(item.Seen.Per, 0) + " " + name,
 				Ordered: strings.TrimSuffix(w.quantity(item.Seen.Per, item.Quantity), " ×"),
 				Warning: w.say(reason.New("reply/unavailable"))})
@@ -232,8 +235,8 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 			out.OtherText = w.say(reason.New("reply/discount"))
 		}
 	}
-	out.Total, out.Final = w.money(x.Amount, x.Unit), sales.IsFinal(x)
-	due := desk.StillDue(w.State, x)
+	out.Total, out.Final = w.money(x.Amount, x.Unit), all.IsFinal(x)
+	due := debts.StillDue(w.State, x)
 	switch out.Advance = outlook.DueInAdvance(x); {
 	case out.Advance && due > 0:
 		out.Payment = w.say(reason.New("reply/advance", reason.Amount{N: due, Unit: x.Unit})) + ". " +
@@ -256,12 +259,12 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []desk.SaleI
 // UpdateLetter words the email about a change of a sale. The result is false if the committed sale is at another stage.
 func (pr *Presenter) UpdateLetter(u customer.Update) (customer.Letter, bool) {
 	x, _ := pr.State.Committed.Sales.BySource(u.ID)
-	w := newReplyWriter(pr, desk.Request{ID: u.ID, Language: u.Language, Receipt: u.Receipt})
+	w := newReplyWriter(pr, view.Request{ID: u.ID, Language: u.Language, Receipt: u.Receipt})
 	opening := reason.New("reply/changed")
 	if u.First {
 		opening = reason.New("reply/confirmed")
 	}
 	reply := w.reply(x, cmp.Or(w.openingFor(x), opening))
 	return customer.Letter{ID: u.ID, To: u.To, Subject: reply.Subject, Body: reply.Body},
-		desk.NewOutlook(pr.State.Committed).Stage(u.ID) == u.Stage
+		sales.NewOutlook(pr.State.Committed).Stage(u.ID) == u.Stage
 }

@@ -5,8 +5,10 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/banking"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
 	"coop/ui/api"
 )
 
@@ -16,14 +18,14 @@ func TestWaitingRefundIsNotRepeated(t *testing.T) {
 	t.Parallel()
 	c, ana, bo := newSellers(t)
 	x := c.do(c.ana, sellOne("oil"))
-	c.do(c.ana, wish.PaySale{Sale: x})
+	c.do(c.ana, sales.PaySale{Sale: x})
 	bo.confirmAll(ana)
-	c.do(c.ana, wish.RepriceSale{Sale: x, Amount: "3"})
-	half := wish.PaySale{Sale: x, Amount: "0.50", Refund: true}
+	c.do(c.ana, sales.RepriceSale{Sale: x, Amount: "3"})
+	half := sales.PaySale{Sale: x, Amount: "0.50", Refund: true}
 	for _, want := range []string{"refund -0.50 -0.50 1 true", "paid 0.00 -1.00 0 false"} {
 		c.do(c.ana, half)
 		got, unpaid := ana.sale(x), askBank(ana, api.SalesRoute, api.SalesRequest{Unpaid: true}).Sales
-		ana.shows(want, got.Payment, got.Due, got.Waiting, len(unpaid), ana.hasTask(desk.TaskRefundSale))
+		ana.shows(want, got.Payment, got.Due, got.Waiting, len(unpaid), ana.hasTask(sales.TaskRefundSale))
 	}
 	ana.Refuses(half, "sale/refund-waiting")
 	bo.confirmAll(ana)
@@ -36,18 +38,18 @@ func TestLaterDiscountIsTaxedWhenRefunded(t *testing.T) {
 	h, ana, bo := newShopHost(t)
 	order := h.openRyeOrder()
 	x := h.do(h.ana, sellOne("Rye"))
-	h.do(h.ana, wish.CloseOrder{Order: order})
-	h.do(h.ana, wish.DeliverOrder{Order: order})
-	h.do(h.ana, wish.PaySale{Sale: x, Date: "2020-12-29"})
+	h.do(h.ana, orders.CloseOrder{Order: order})
+	h.do(h.ana, orders.DeliverOrder{Order: order})
+	h.do(h.ana, sales.PaySale{Sale: x, Date: "2020-12-29"})
 	bo.confirmAll(ana)
 	gross := func(year string) string {
 		return askBank(ana, api.TaxSalesRoute, api.YearReportRequest{Year: year}).Rates[0].Gross
 	}
-	h.do(h.ana, wish.RepriceSale{Sale: x, Amount: "3"})
+	h.do(h.ana, sales.RepriceSale{Sale: x, Amount: "3"})
 	ana.shows("1.50", gross("2020"))
 	for _, step := range []struct{ total, want string }{{"1", "1.50 -0.50"}, {"0", "1.50 -1.50"}} {
-		h.do(h.ana, wish.RepriceSale{Sale: x, Amount: step.total})
-		h.do(h.ana, wish.PaySale{Sale: x, Refund: true})
+		h.do(h.ana, sales.RepriceSale{Sale: x, Amount: step.total})
+		h.do(h.ana, sales.PaySale{Sale: x, Refund: true})
 		bo.confirmAll(ana)
 		ana.shows(step.want, gross("2020"), gross(""))
 	}
@@ -58,10 +60,10 @@ func TestUnconfirmedCashOfAnotherDayIsRefunded(t *testing.T) {
 	t.Parallel()
 	c, ana, bo := newSellers(t)
 	x := c.do(c.ana, sellOne("oil"))
-	c.do(c.ana, wish.PaySale{Sale: x, Date: "2020-12-29"})
-	c.do(c.ana, wish.RepriceSale{Sale: x, Amount: "3"})
-	ana.Refuses(wish.PaySale{Sale: x, Amount: "4.01", Refund: true}, "sale/refund")
-	c.do(c.ana, wish.PaySale{Sale: x, Refund: true, Date: "2020-12-28"})
+	c.do(c.ana, sales.PaySale{Sale: x, Date: "2020-12-29"})
+	c.do(c.ana, sales.RepriceSale{Sale: x, Amount: "3"})
+	ana.Refuses(sales.PaySale{Sale: x, Amount: "4.01", Refund: true}, "sale/refund")
+	c.do(c.ana, sales.PaySale{Sale: x, Refund: true, Date: "2020-12-28"})
 	bo.confirmAll(ana)
 	ana.shows("3.00 0.00", ana.sale(x).Paid, ana.sale(x).Due)
 }
@@ -74,7 +76,7 @@ func TestTransferThatMovesToASaleIsNotTakenInCash(t *testing.T) {
 	row := "2020-12-29,5.00,,Zoe,," + ana.sale(wrong).Reference + "\n"
 	wantSaid(t, ana.importStatement(bo, row, "new treasury").Lines[0].Doubt, "doubt/sale-excess")
 	bo.confirmAll(ana)
-	move := wish.CorrectBookEntry{Entry: ana.sale(wrong).Payments[0].ID.String()}
+	move := banking.CorrectBookEntry{Entry: ana.sale(wrong).Payments[0].ID.String()}
 	move.Sale = right
 	c.do(c.ana, move)
 	ana.shows("-5.00 5.00", ana.sale(wrong).Waiting, ana.sale(right).Waiting)
@@ -101,7 +103,7 @@ func TestRemovingAnOrderedArticleIsQuestioned(t *testing.T) {
 	tier.Long(t)
 	h, ana, _ := newShopHost(t)
 	h.openRyeOrder()
-	remove := wish.RemoveCatalogueArticles{Supplier: "Mill", Articles: []string{"rye"}}
+	remove := orders.RemoveCatalogueArticles{Supplier: "Mill", Articles: []string{"rye"}}
 	doubts := func() (n int) {
 		h.view(func(pr *api.Presenter) { n = len(remove.Doubts(pr.View)) })
 		return n
@@ -116,14 +118,14 @@ func TestWaitingRefundIsNotShownAsPaid(t *testing.T) {
 	t.Parallel()
 	k := newBookkeeping(t)
 	nodetest.Decide([]string{"bylaw:spending-allowance/euro=1"}, k.ana.House, k.bo.House)
-	id := k.do(wish.OpenOrder{SupplierFile: millList("4")})
-	k.do(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "rye", Count: "2"}}})
-	for _, cmd := range []wish.Command{wish.CloseOrder{Order: id}, wish.DeliverOrder{Order: id}, wish.SettleOrder{Order: id},
-		wish.RefundOrder{Order: id, Who: "Ana", Code: "rye", Count: "1"}} {
+	id := k.do(orders.OpenOrder{SupplierFile: millList("4")})
+	k.do(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "rye", Count: "2"}}})
+	for _, cmd := range []command.Command{orders.CloseOrder{Order: id}, orders.DeliverOrder{Order: id}, orders.SettleOrder{Order: id},
+		orders.RefundOrder{Order: id, Who: "Ana", Code: "rye", Count: "1"}} {
 		k.ana.Does(cmd)
 	}
 	m := askBank(k.ana, api.OrderRoute, api.OrderRequest{ID: id, Members: true}).Members[0]
 	k.wantBilled("paid and held", []string{m.Net, m.Held}, "[8.00 4.00]")
-	undo := wish.AdjustOrder{Order: id, Charges: []wish.MemberAmount{{Who: "Ana", Amount: "4"}}}
+	undo := orders.AdjustOrder{Order: id, Charges: []orders.MemberAmount{{Who: "Ana", Amount: "4"}}}
 	wantSaid(t, askBank(k.ana, api.AdjustmentPreviewRoute, undo).Doubt, "order/doubt-held")
 }

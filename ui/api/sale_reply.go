@@ -11,7 +11,10 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/sale"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/service/accounts"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -19,21 +22,21 @@ import (
 type replyWriter struct {
 	*Presenter
 	zone    *time.Location
-	request desk.Request
+	request view.Request
 }
 
-func newReplyWriter(pr *Presenter, r desk.Request) replyWriter {
+func newReplyWriter(pr *Presenter, r view.Request) replyWriter {
 	front, _ := pr.State.Sales.Storefront()
 	language := words.LanguageByTag(cmp.Or(r.Language, front.Details.Language, pr.language.Tag))
-	local := desk.ZoneOf(pr.State.People)
+	local := view.ZoneOf(pr.State.People)
 	return replyWriter{NewPresenter(pr.View, words.Speaker{Language: language.In(local)}), local, r}
 }
 
 // writeReply returns the confirmation of a request's sale, or else a refusal. It repeats nothing that the customer
 // typed, because anyone can enter another person's address.
-func writeReply(pr *Presenter, r desk.Request) desk.Reply {
+func writeReply(pr *Presenter, r view.Request) view.Reply {
 	if r.Cancels != (record.ID{}) { // the customer hears of it through their first request
-		return desk.Reply{State: desk.ReplyPending, Declined: true}
+		return view.Reply{State: view.ReplyPending, Declined: true}
 	}
 	w := newReplyWriter(pr, r)
 	x, _ := pr.State.Sales.BySource(r.ID)
@@ -51,7 +54,7 @@ func (w replyWriter) openingFor(x sale.Sale) *reason.Reason {
 	return nil
 }
 
-func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) desk.Reply {
+func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) view.Reply {
 	front, _ := w.State.Sales.Storefront()
 	shop := cmp.Or(front.Details.Name, w.State.People.Name)
 	parts := []string{w.say(opening) + "."}
@@ -76,9 +79,9 @@ func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) desk.Reply {
 		parts = append(parts, w.say(reason.New("reply/link"))+":\n"+front.Address+"/receipt?key="+key)
 	}
 	parts = slices.DeleteFunc(append(parts, shop+"\n"+front.Details.Contact), func(s string) bool { return s == "" })
-	return desk.Reply{
-		State: desk.ReplyPending, Declined: x.Status == "", Amount: x.Amount,
-		Stage:   desk.NewOutlook(&w.State.Acts).Stage(x.Source),
+	return view.Reply{
+		State: view.ReplyPending, Declined: x.Status == "", Amount: x.Amount,
+		Stage:   sales.NewOutlook(&w.State.Acts).Stage(x.Source),
 		Subject: w.say(reason.New("reply/subject", shop)), Body: strings.TrimSpace(strings.Join(parts, "\n\n")) + "\n",
 	}
 }
@@ -146,7 +149,7 @@ func (w replyWriter) pickups(x sale.Sale) (pickups []string) {
 		if at := w.State.Orders.PlanOf(l.Goods.Order).Pickup; at != 0 {
 			line := w.say(reason.New("reply/pickup", w.moment(time.UnixMilli(at))))
 			o, _ := w.State.Orders.Orders.Get(l.Goods.Order)
-			if place := desk.PickupPlace(&w.State.Acts, o); place != "" {
+			if place := orders.PickupPlace(&w.State.Acts, o); place != "" {
 				line += " · " + text.Line(place)
 			}
 			pickups = append(pickups, line)
@@ -158,13 +161,13 @@ func (w replyWriter) pickups(x sale.Sale) (pickups []string) {
 
 // payment says how to pay for x, at the pickup or in advance.
 func (w replyWriter) payment(x sale.Sale, advance bool) string {
-	reference := desk.SaleReference(x.Source)
+	reference := view.SaleReference(x.Source)
 	transfer := reason.New("reply/transfer", reference)
 	if advance {
 		transfer = reason.New("reply/transfer-now", reference)
 	}
-	for _, a := range desk.BankAccounts(w.State) {
-		if d := w.BankDetailsOf(a.Details); a.Unit == x.Unit && d.IBAN != "" {
+	for _, a := range accounts.BankAccounts(w.State) {
+		if d := accounts.BankDetailsOf(w.Presenter.View, a.Details); a.Unit == x.Unit && d.IBAN != "" {
 			return w.say(transfer) + ":\n" +
 				strings.TrimSpace(text.Line(d.Holder)+"\n"+text.Line(d.IBAN)+"\n"+text.Line(d.BIC))
 		}

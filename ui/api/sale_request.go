@@ -10,10 +10,10 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/sale"
+	"coop/node/command"
 	"coop/node/customer"
-	"coop/node/desk"
-	"coop/node/wish"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 // maxCustomerRunes limits each detail of a customer that a seller types.
@@ -97,7 +97,7 @@ type (
 func listRequests(pr *Presenter, _ Nothing) (RequestsResponse, error) {
 	out := RequestsResponse{Requests: []CustomerRequest{}, Unreadable: pr.localize(pr.UnreadableRequests())}
 	for _, r := range pr.Requests {
-		if pr.Awaits(r) {
+		if sales.Awaits(pr.View, r) {
 			out.Requests = append(out.Requests, describeRequest(pr, r))
 		}
 	}
@@ -112,7 +112,7 @@ func getRequest(pr *Presenter, q IDRequest) (CustomerRequest, error) {
 	return describeRequest(pr, r), nil
 }
 
-func describeRequest(pr *Presenter, r desk.Request) CustomerRequest {
+func describeRequest(pr *Presenter, r view.Request) CustomerRequest {
 	out := CustomerRequest{ID: r.ID, Received: r.Received.UTC(), Customer: Customer(r.Customer), Status: "waiting"}
 	if r.Cancels != (record.ID{}) {
 		x, sold := pr.State.Sales.BySource(r.Cancels)
@@ -120,10 +120,10 @@ func describeRequest(pr *Presenter, r desk.Request) CustomerRequest {
 		out.Cancels, out.Lines, out.Unit, out.Total = &x.ID, nonNil(s.Lines), s.Unit, s.Amount
 		if !sold || x.Status == sale.Cancelled {
 			out.Status = "accepted"
-		} else if !pr.Awaits(r) {
+		} else if !sales.Awaits(pr.View, r) {
 			out.Status = "declined"
 		} else {
-			out.Notes = appendEach(nil, pr.ClosedMeanwhile(x), pr.localize)
+			out.Notes = appendEach(nil, sales.ClosedMeanwhile(pr.View, x), pr.localize)
 		}
 		return out
 	}
@@ -140,7 +140,7 @@ func describeRequest(pr *Presenter, r desk.Request) CustomerRequest {
 			out.Status = "declined"
 		}
 	}
-	if !pr.Awaits(r) {
+	if !sales.Awaits(pr.View, r) {
 		reply := writeReply(pr, r)
 		out.Reply = string(r.Reply.State)
 		out.Subject = reply.Subject
@@ -150,15 +150,15 @@ func describeRequest(pr *Presenter, r desk.Request) CustomerRequest {
 }
 
 // fillQuote prices a request that has no sale, and tries whether the rules would accept one.
-func (out *CustomerRequest) fillQuote(pr *Presenter, r desk.Request) {
-	q, err := pr.NewQuote(r.Items)
-	if pr.Repeats(r) {
+func (out *CustomerRequest) fillQuote(pr *Presenter, r view.Request) {
+	q, err := sales.NewQuote(pr.View, r.Items)
+	if sales.Repeats(pr.View, r) {
 		q.Notes = append(q.Notes, reason.New("request/repeated"))
 	}
-	q.Notes = append(q.Notes, facts.EarlierRequests(pr.View, r, q)...)
+	q.Notes = append(q.Notes, sales.EarlierRequests(pr.View, r, q)...)
 	body := q.Body(r.ID)
 	for _, g := range body.Lines {
-		if above := facts.AboveDayLimit(pr.View, g); above != nil {
+		if above := sales.AboveDayLimit(pr.View, g); above != nil {
 			q.Notes = append(q.Notes, above)
 		}
 	}
@@ -177,11 +177,11 @@ func (out *CustomerRequest) fillQuote(pr *Presenter, r desk.Request) {
 
 // withView calls read with a view of the co-op, even if ctx is cancelled, so that a recorded sale gets its reply.
 func (s *Server) withView(ctx context.Context, read func(*Presenter) error) error {
-	return s.readKnown(context.WithoutCancel(ctx), func(v *desk.View) error { return read(s.presenterOf(v)) })
+	return s.readKnown(context.WithoutCancel(ctx), func(v *view.View) error { return read(s.presenterOf(v)) })
 }
 
 // findRequest returns a request, and whether it has a sale.
-func (s *Server) findRequest(ctx context.Context, typed string) (r desk.Request, sold bool, err error) {
+func (s *Server) findRequest(ctx context.Context, typed string) (r view.Request, sold bool, err error) {
 	err = s.withView(ctx, func(pr *Presenter) (err error) {
 		r, err = pr.FindRequest(typed)
 		_, sold = pr.State.Sales.BySource(r.ID)
@@ -192,12 +192,12 @@ func (s *Server) findRequest(ctx context.Context, typed string) (r desk.Request,
 
 func (s *Server) acceptRequest(ctx context.Context, q AcceptRequestRequest) (CustomerRequest, error) {
 	r, _, err := s.findRequest(ctx, q.ID)
-	var cmd wish.Command = wish.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount}
+	var cmd command.Command = sales.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount}
 	if r.Cancels != (record.ID{}) {
 		err = s.withView(ctx, func(pr *Presenter) error {
 			x, _ := pr.State.Sales.BySource(r.Cancels)
-			cmd = wish.CloseSale{Sale: desk.SaleReference(r.Cancels), Cancel: true,
-				Unordered: pr.ClosedMeanwhile(x) != nil}
+			cmd = sales.CloseSale{Sale: view.SaleReference(r.Cancels), Cancel: true,
+				Unordered: sales.ClosedMeanwhile(pr.View, x) != nil}
 			return nil
 		})
 	}
@@ -261,12 +261,12 @@ func (s *Server) declineRequest(ctx context.Context, q IDRequest) (CustomerReque
 }
 
 // answerRequest queues the reply that fits the state, unless the same one has been queued before.
-func (s *Server) answerRequest(ctx context.Context, r desk.Request) (CustomerRequest, error) {
-	var reply desk.Reply
+func (s *Server) answerRequest(ctx context.Context, r view.Request) (CustomerRequest, error) {
+	var reply view.Reply
 	if err := s.withView(ctx, func(pr *Presenter) error { reply = writeReply(pr, r); return nil }); err != nil {
 		return CustomerRequest{}, err
 	}
-	return s.changeRequest(ctx, r.ID, func(r *desk.Request) {
+	return s.changeRequest(ctx, r.ID, func(r *view.Request) {
 		if r.Reply.Body != reply.Body || r.Reply.State == "" {
 			r.Reply = reply
 		}
@@ -274,7 +274,7 @@ func (s *Server) answerRequest(ctx context.Context, r desk.Request) (CustomerReq
 }
 
 func (s *Server) changeRequest(
-	ctx context.Context, id record.ID, edit func(*desk.Request),
+	ctx context.Context, id record.ID, edit func(*view.Request),
 ) (out CustomerRequest, err error) {
 	if err := cmp.Or(s.node.Customers.Change(id, edit), s.node.CustomersChanged(ctx)); err != nil {
 		return out, err
@@ -289,7 +289,7 @@ func (s *Server) changeRequest(
 
 // Check returns an error if the details are empty, or one of them is too long.
 func (c Customer) Check() error {
-	if customer.Clean(desk.Customer(c)) == (desk.Customer{}) {
+	if customer.Clean(view.Customer(c)) == (view.Customer{}) {
 		return reason.New("request/customer", maxCustomerRunes)
 	}
 	for _, f := range []struct{ name, value string }{{"name", c.Name}, {"contact", c.Contact}, {"note", c.Note}} {
@@ -304,19 +304,19 @@ func (s *Server) setCustomer(ctx context.Context, q SetCustomerRequest) (out Cus
 	if err := q.Check(); err != nil {
 		return out, err
 	}
-	c := customer.Clean(desk.Customer(q.Customer))
+	c := customer.Clean(view.Customer(q.Customer))
 	var x sale.Sale
 	if err := s.withView(ctx, func(pr *Presenter) (err error) {
-		x, err = desk.FindSale(pr.State, q.Sale)
+		x, err = view.FindSale(pr.State, q.Sale)
 		return err
 	}); err != nil {
 		return out, err
 	}
-	return s.changeRequest(ctx, x.Source, func(r *desk.Request) {
+	return s.changeRequest(ctx, x.Source, func(r *view.Request) {
 		r.Reply.Declined = false // it is if the customer was forgotten
 		r.Customer = c
 		if r.Received.IsZero() {
-			r.Received, r.Reply.State = time.UnixMilli(x.Time), desk.ReplyManual
+			r.Received, r.Reply.State = time.UnixMilli(x.Time), view.ReplyManual
 		}
 	})
 }

@@ -12,8 +12,9 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/customer"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -54,10 +55,10 @@ func (h *shopHost) restart() {
 
 // seal returns an order for some bottles of oil.
 func (h *shopHost) seal(bottles int64, contact string) []customer.Envelope {
-	return nodetest.Ask(h.ana, func(v *desk.View) []customer.Envelope {
-		sealed, _ := customer.Seal(v, desk.Request{
-			Items:    []desk.SaleItem{{Product: desk.PublicProducts(v.State, v.Now)[0].Key, Quantity: bottles}},
-			Customer: desk.Customer{Name: "Zelda Quill", Contact: contact}, Language: "de",
+	return nodetest.Ask(h.ana, func(v *view.View) []customer.Envelope {
+		sealed, _ := customer.Seal(v, view.Request{
+			Items:    []view.SaleItem{{Product: sales.PublicProducts(v.State, v.Now)[0].Key, Quantity: bottles}},
+			Customer: view.Customer{Name: "Zelda Quill", Contact: contact}, Language: "de",
 		})
 		return sealed
 	})
@@ -90,12 +91,12 @@ func TestRequestIsAccepted(t *testing.T) {
 	stored, err := os.ReadFile(filepath.Join(h.dir, id.ID+".json"))
 	r := askBank(ana, api.RequestsRoute, api.Nothing{}).Requests[0]
 	ana.shows("<nil> false Zelda Quill Oil 8.00 true", err, strings.Contains(string(stored), "Quill"),
-		r.Customer.Name, r.Lines[0].Title, r.Total, bo.hasTask(desk.TaskRequest))
+		r.Customer.Name, r.Lines[0].Title, r.Total, bo.hasTask(sales.TaskRequest))
 
 	sold := askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: id.ID}).Sale.String()
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.ana, h.bo, h.ana)
-	ana.shows("emailed 1 false", askBank(ana, api.RequestRoute, id).Reply, len(h.sent), bo.hasTask(desk.TaskRequest))
+	ana.shows("emailed 1 false", askBank(ana, api.RequestRoute, id).Reply, len(h.sent), bo.hasTask(sales.TaskRequest))
 	for _, want := range []string{"ist bestätigt", "2 × Oil", "8,00", coopIBAN, ana.sale(sold).Reference} {
 		if !strings.Contains(h.sent[0].Body, want) {
 			t.Errorf("%q is missing from\n%s", want, h.sent[0].Body)
@@ -105,7 +106,7 @@ func TestRequestIsAccepted(t *testing.T) {
 	askBank(bo, api.ForgetCustomerRoute, id)
 	bo.shows("this request has been accepted []", err, bo.FilesWith([]byte("Quill")))
 
-	h.do(h.ana, wish.CloseSale{Sale: sold})
+	h.do(h.ana, sales.CloseSale{Sale: sold})
 	ana.Reopen()
 	for i, days := range []int{89, 91} {
 		h.check(ana.Customers.Expire(ana.See().State, ana.Now().AddDate(0, 0, days)))
@@ -120,13 +121,13 @@ func TestRequestLosesARace(t *testing.T) {
 	id := h.order(6, "zelda@example.org")
 	ana.street.Part(h.bo)
 	askBank(bo, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: id.ID})
-	ana.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "Oil", Quantity: "1"}}})
+	ana.Does(orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "Oil", Quantity: "1"}}})
 	h.exchange(h.bo)
 	ana.street.Meet(h.ana, h.bo)
 	nodetest.AwaitSame(h.ana, h.bo)
 	h.exchange(h.bo)
 	r := askBank(bo, api.RequestRoute, id)
-	bo.shows("0 waiting true true", len(h.sent), r.Status, r.Problem != nil, bo.hasTask(desk.TaskRequest))
+	bo.shows("0 waiting true true", len(h.sent), r.Status, r.Problem != nil, bo.hasTask(sales.TaskRequest))
 
 	askBank(bo, api.DeclineRequestRoute, id)
 	h.exchange(h.bo, h.ana)
@@ -139,10 +140,10 @@ func TestRequestIsAnsweredByHand(t *testing.T) {
 	h, ana, _ := newShopHost(t)
 	id := h.order(1, "zelda@example.org")
 	sold := askBank(ana, api.AcceptRequestRoute, api.AcceptRequestRequest{ID: id.ID, Amount: "40"}).Sale.String()
-	h.do(h.ana, wish.RepriceSale{Sale: sold, Amount: "4"})
+	h.do(h.ana, sales.RepriceSale{Sale: sold, Amount: "4"})
 	h.exchange(h.ana)
 	r := askBank(ana, api.RequestRoute, id)
-	ana.shows("0 yours true true", len(h.sent), r.Reply, strings.Contains(r.Message, "4,00"), ana.hasTask(desk.TaskRequest))
+	ana.shows("0 yours true true", len(h.sent), r.Reply, strings.Contains(r.Message, "4,00"), ana.hasTask(sales.TaskRequest))
 
 	id = h.order(1, "zelda@example.org") // declined by mistake
 	askBank(ana, api.DeclineRequestRoute, id)
@@ -170,7 +171,7 @@ func TestMailboxIsBoundedAndExpires(t *testing.T) {
 	spam := h.order(1, "spam@example.org")
 	askBank(ana, api.ForgetCustomerRoute, spam)
 	h.exchange(h.ana, h.ana)
-	ana.shows("1 0 false", len(h.sent), len(h.Waiting(own)), ana.hasTask(desk.TaskRequest))
+	ana.shows("1 0 false", len(h.sent), len(h.Waiting(own)), ana.hasTask(sales.TaskRequest))
 
 	h.check(h.Add(h.seal(1, "zelda@example.org")))
 	ana.shows("true 1", h.Add(slices.Repeat(h.seal(1, "zelda@example.org"), 200)) != nil, len(h.Waiting(own)))

@@ -1,19 +1,19 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/sales"
 
 // saleCommands lists the commands for the storefront and its sales.
 var saleCommands = []CommandSpec{
-	declareCommand[wish.EditStorefront]("edit-storefront", "correct the storefront's name, look and notices"),
-	declareCommand[wish.PublishListings]("publish-listings", "show listings in the storefront, or take them out"),
-	declareCommand[wish.OpenSale]("open-sale", "record a sale to a customer"),
-	declareCommand[wish.RepriceSale]("reprice-sale", "correct the total of a sale"),
-	declareCommand[wish.CloseSale]("close-sale", "complete or cancel a sale"),
-	declareCommand[wish.PaySale]("pay-sale", "enter a customer's payment or refund"),
-	declareCommand[wish.PaySales]("pay-sales", "enter that several customers paid in full and have their goods"),
-	declareCommand[wish.HandOver]("hand-over", "record who has collected their goods, and who paid in cash"),
-	declareCommand[wish.ReopenSale]("reopen-sale", "take back that a customer has their goods"),
-	declareCommand[wish.AddOwnGoods]("add-own-goods", "start a list of products that the co-op makes itself"),
+	declareCommand[sales.EditStorefront]("edit-storefront", "correct the storefront's name, look and notices"),
+	declareCommand[sales.PublishListings]("publish-listings", "show listings in the storefront, or take them out"),
+	declareCommand[sales.OpenSale]("open-sale", "record a sale to a customer"),
+	declareCommand[sales.RepriceSale]("reprice-sale", "correct the total of a sale"),
+	declareCommand[sales.CloseSale]("close-sale", "complete or cancel a sale"),
+	declareCommand[sales.PaySale]("pay-sale", "enter a customer's payment or refund"),
+	declareCommand[sales.PaySales]("pay-sales", "enter that several customers paid in full and have their goods"),
+	declareCommand[sales.HandOver]("hand-over", "record who has collected their goods, and who paid in cash"),
+	declareCommand[sales.ReopenSale]("reopen-sale", "take back that a customer has their goods"),
+	declareCommand[sales.AddOwnGoods]("add-own-goods", "start a list of products that the co-op makes itself"),
 }
 
 // The endpoints for the storefront and its sales.

@@ -6,8 +6,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -42,7 +43,7 @@ func TestSellersShareCorrectAndForgetCustomers(t *testing.T) {
 
 	askBank(ana, api.PurgeCustomerRoute, id)
 	ana.shows("1 [] []", h.share(), ana.FilesWith([]byte("Marigold")), bo.FilesWith([]byte("Marigold")))
-	h.do(h.ana, wish.CloseSale{Sale: sold})
+	h.do(h.ana, sales.CloseSale{Sale: sold})
 	ana.street.Part(h.bo)
 	ana.Sleep(91 * 24 * time.Hour)
 	bo.Sleep(91 * 24 * time.Hour)
@@ -56,13 +57,13 @@ func TestMembersAndCustomersPayTheSameForABooking(t *testing.T) {
 	t.Parallel()
 	c, ana, bo := newSellers(t)
 	for per, want := range map[string]string{"night": "300 3.00 0 0", "day": "400 4.00 0 0", "weekend": "100 1.00 1 1"} {
-		id := c.do(c.ana, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &per, Price: new("1 euro/" + per)}})
-		c.do(c.ana, wish.SetStock{Listing: id, Mode: "bookable"})
-		c.do(c.ana, wish.PublishListings{Listings: []string{id}})
-		asked, refused := bo.client.Do(t.Context(), wish.RequestDeal{Listing: id, From: "2090-05-10", Until: "2090-05-13"})
-		room := desk.Product{Key: per, Measure: per, Bookable: true}
-		item, _ := wish.ReadSaleItem(room, "1", "2090-05-10", "2090-05-13", ana.Now())
-		sold, err := ana.client.Do(t.Context(), wish.OpenSale{Items: []desk.SaleItem{item}})
+		id := c.do(c.ana, market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &per, Price: new("1 euro/" + per)}})
+		c.do(c.ana, market.SetStock{Listing: id, Mode: "bookable"})
+		c.do(c.ana, sales.PublishListings{Listings: []string{id}})
+		asked, refused := bo.client.Do(t.Context(), market.RequestDeal{Listing: id, From: "2090-05-10", Until: "2090-05-13"})
+		room := sales.Product{Key: per, Measure: per, Bookable: true}
+		item, _ := sales.ReadSaleItem(room, "1", "2090-05-10", "2090-05-13", ana.Now())
+		sold, err := ana.client.Do(t.Context(), sales.OpenSale{Items: []view.SaleItem{item}})
 		if refused != nil || err != nil {
 			t.Fatal(refused, err)
 		}

@@ -15,8 +15,9 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/sale"
 	"coop/internal/scale"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -135,15 +136,15 @@ func getPublicSite(pr *Presenter, _ Nothing) (out PublicSiteResponse, err error)
 	}
 	pr = NewPresenter(pr.View, words.Speaker{Language: out.Words()})
 	out.Language = pr.language.Tag
-	out.Products = convertAll(desk.PublicProducts(pr.State, pr.Now), pr.publicProduct)
-	out.Reopens, out.Skipped = facts.NextOpening(pr.View, front.Suppliers), pr.skippedPickups(front.Suppliers)
+	out.Products = convertAll(sales.PublicProducts(pr.State, pr.Now), pr.publicProduct)
+	out.Reopens, out.Skipped = orders.NextOpening(pr.View, front.Suppliers), pr.skippedPickups(front.Suppliers)
 	if front.About {
 		out.About, err = pr.publicAbout(front)
 	}
 	return out, err
 }
 
-func (pr *Presenter) publicProduct(p desk.Product) PublicProduct {
+func (pr *Presenter) publicProduct(p sales.Product) PublicProduct {
 	l := pr.speaker.Language
 	out := PublicProduct{
 		Key: p.Key, Title: p.Title, Category: p.Category, Text: p.Text, Photos: pr.photos(p.Photos), Unit: p.Price.Unit,
@@ -189,7 +190,7 @@ func (pr *Presenter) publicProduct(p desk.Product) PublicProduct {
 }
 
 // explainPrice adds what a shop has to state beside an exact price.
-func (pr *Presenter) explainPrice(out *PublicProduct, p desk.Product) {
+func (pr *Presenter) explainPrice(out *PublicProduct, p sales.Product) {
 	label := func(n int64, per string) string {
 		return pr.speaker.Language.FormatPrice(pr.amount(n, out.Unit), "", out.Unit, per)
 	}
@@ -216,7 +217,7 @@ func (pr *Presenter) publicAbout(front sale.Storefront) (out *PublicAbout, err e
 		p, _ := pr.State.Committed.Proposals.Proposals.Get(id)
 		voted := p.Status == proposal.StatusPassed || p.Status == proposal.StatusRejected
 		if voted && !pr.State.Hidden.Has(id) && !pr.State.Erasures.Has(id) {
-			text, _ := desk.TextOf(pr.Coop, p) // an erased text leaves the title
+			text, _ := view.TextOf(pr.Coop, p) // an erased text leaves the title
 			out.Decisions = append(out.Decisions,
 				PublicDecision{p.Title, text, time.UnixMilli(p.Opened), p.Status == proposal.StatusPassed})
 		}
@@ -273,7 +274,7 @@ func (pr *Presenter) publicYears() (all []PublicYear, err error) {
 // first. It leaves out a time at which another of them has a pickup.
 func (pr *Presenter) skippedPickups(suppliers []record.ID) (all []time.Time) {
 	const weeksAhead, maxWeeks = 5, 60 // a break lasts at most a year
-	orders, now := &pr.State.Committed.Orders, pr.SeriesNow()
+	orders, now := &pr.State.Committed.Orders, orders.SeriesNow(pr.View)
 	var kept []time.Time
 	cancelled := map[int64]bool{}
 	for o := range orders.Latest() {

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
+	"coop/node/service/sales"
 )
 
 type (
@@ -104,12 +104,12 @@ func getStorefront(pr *Presenter, _ Nothing) (StorefrontResponse, error) {
 }
 
 func listProducts(pr *Presenter, q ProductsRequest) (out ProductsResponse, err error) {
-	all, search := desk.PublicProducts(pr.State, pr.Now), listing.NewQuery(q.Search, "")
+	all, search := sales.PublicProducts(pr.State, pr.Now), listing.NewQuery(q.Search, "")
 	if q.Late {
-		all = append(all, desk.LateProducts(&pr.State.Acts, pr.Now)...)
+		all = append(all, sales.LateProducts(&pr.State.Acts, pr.Now)...)
 	}
 	page, err := newPager(q.Page, cmp.Compare[int], func(key string) (int, error) {
-		if i := slices.IndexFunc(all, func(p desk.Product) bool { return p.Key == key }); i >= 0 {
+		if i := slices.IndexFunc(all, func(p sales.Product) bool { return p.Key == key }); i >= 0 {
 			return i, nil
 		}
 		return 0, reason.New("sale/no-product", key)
@@ -118,19 +118,19 @@ func listProducts(pr *Presenter, q ProductsRequest) (out ProductsResponse, err e
 		return out, err
 	}
 	for i, p := range all {
-		if (!q.Mine || pr.Sells(p)) && search.Finds(p.Title) {
+		if (!q.Mine || sales.Sells(pr.View, p)) && search.Finds(p.Title) {
 			page.offer(i)
 		}
 	}
 	chosen, more := page.result()
-	out.Products = convertAll(chosen, func(i int) Product { return pr.product(all[i], pr.Sells(all[i])) })
+	out.Products = convertAll(chosen, func(i int) Product { return pr.product(all[i], sales.Sells(pr.View, all[i])) })
 	if more { // a product has a key in place of an ID
 		out.Next = out.Products[len(out.Products)-1].Key
 	}
 	return out, nil
 }
 
-func (pr *Presenter) product(p desk.Product, mine bool) Product {
+func (pr *Presenter) product(p sales.Product, mine bool) Product {
 	out := Product{
 		Key: p.Key, Code: p.Code, Late: p.Late, Pickup: p.Pickup.UTC(),
 		Kind: p.Kind, Title: p.Title, Category: p.Category, Measure: p.Measure, Order: p.Order,

@@ -11,8 +11,8 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
 	"coop/node/report"
+	"coop/node/view"
 )
 
 // TaxReceipt has what a business needs, besides the goods, to deduct the tax of a sale.
@@ -67,7 +67,7 @@ func (pr *Presenter) saleAdjustments(x sale.Sale) (all []SaleAdjustment, sum int
 
 // sellingZone returns the time zone in which sales are dated.
 func (pr *Presenter) sellingZone() *time.Location {
-	return desk.ZoneOf(pr.State.People)
+	return view.ZoneOf(pr.State.People)
 }
 
 // taxReceipt returns nil unless the goods were handed over while the co-op charged tax. The sale must be committed,

@@ -13,20 +13,25 @@ import (
 	"coop/crdt/reason"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
 type sellers struct{ ana, bo *nodetest.House }
 
-func (c sellers) do(by *nodetest.House, cmd wish.Command) string {
+func (c sellers) do(by *nodetest.House, cmd command.Command) string {
 	defer nodetest.AwaitSame(c.ana, c.bo)
 	return by.Does(cmd).String()
 }
 
 func (c sellers) decide(effect string) {
-	yes := wish.Vote{Proposal: c.do(c.ana, wish.OpenProposal{Title: "Shop", Effects: []string{effect}}), Option: "yes"}
+	yes := decide.Vote{Proposal: c.do(c.ana, decide.OpenProposal{Title: "Shop", Effects: []string{effect}}), Option: "yes"}
 	c.do(c.ana, yes)
 	c.do(c.bo, yes)
 }
@@ -36,12 +41,12 @@ func newSellers(t *testing.T) (c sellers, ana, bo banker) {
 	ana, bo = newBankers(t)
 	c = sellers{ana.House, bo.House}
 	c.decide("storefront:name=Oil, bread and more,shelf=yes,address=shop.example.org/")
-	c.do(c.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Oil", Price: "4", Add: "6"}}})
+	c.do(c.ana, orders.StockShelf{Unit: "euro", Items: []orders.ShelfItem{{Name: "Oil", Price: "4", Add: "6"}}})
 	return c, ana, bo
 }
 
-func sellOne(product string) wish.OpenSale {
-	return wish.OpenSale{Items: []desk.SaleItem{{Product: product, Quantity: 1}}}
+func sellOne(product string) sales.OpenSale {
+	return sales.OpenSale{Items: []view.SaleItem{{Product: product, Quantity: 1}}}
 }
 
 func (b banker) shows(want string, got ...any) {
@@ -75,9 +80,9 @@ func TestSalesAreImported(t *testing.T) {
 	ana.importStatement(bo, both+row(3, "2.00", refs[0])+row(4, "1.00", "thanks"),
 		"known treasury, known treasury, new treasury, new treasury", api.BankChoice{Line: 4, Other: refs[1]})
 	bo.confirmAll(ana)
-	ana.shows("refund paid true", ana.sale(refs[0]).Payment, ana.sale(refs[1]).Payment, ana.hasTask(desk.TaskRefundSale))
+	ana.shows("refund paid true", ana.sale(refs[0]).Payment, ana.sale(refs[1]).Payment, ana.hasTask(sales.TaskRefundSale))
 	stored := func() bool {
-		return nodetest.Ask(c.ana, func(*desk.View) bool {
+		return nodetest.Ask(c.ana, func(*view.View) bool {
 			m, _ := c.ana.BankMemory()
 			return strings.Contains(fmt.Sprint(m), "Quill") || strings.Contains(fmt.Sprint(m), senderIBAN)
 		})
@@ -89,7 +94,7 @@ func TestSalesAreImported(t *testing.T) {
 	ana.importStatement(bo, row(6, "4.00", "oil"), "unmatched suspense")
 	ana.shows("true", stored())
 	entry := askBank(ana, api.BankEntriesRoute, api.BankEntriesRequest{}).Waiting[0].ID.String()
-	c.do(c.ana, wish.AssignBankEntry{Entry: entry, Other: refs[2]})
+	c.do(c.ana, banking.AssignBankEntry{Entry: entry, Other: refs[2]})
 	bo.confirmAll(ana)
 	ana.shows("false []", stored(), askBank(ana, api.SalesRoute, api.SalesRequest{Unpaid: true}).Sales)
 	ana.importStatement(bo, row(6, "4.00", "oil"), "known treasury")
@@ -102,28 +107,28 @@ func TestSoldBookingReachesAccounts(t *testing.T) {
 	t.Parallel()
 	c, ana, bo := newSellers(t)
 	c.decide("levy:Fee,trade,10% euro")
-	repair := c.do(c.bo, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Repair"), Price: new("10 euro/hour")}})
-	c.do(c.bo, wish.SetStock{Listing: repair, Mode: "bookable"})
+	repair := c.do(c.bo, market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Repair"), Price: new("10 euro/hour")}})
+	c.do(c.bo, market.SetStock{Listing: repair, Mode: "bookable"})
 	mine := func() []api.Product { return askBank(bo, api.ProductsRoute, api.ProductsRequest{Mine: true}).Products }
 	bo.shows("[]", mine())
-	c.do(c.bo, wish.PublishListings{Listings: []string{repair}})
+	c.do(c.bo, sales.PublishListings{Listings: []string{repair}})
 	from := c.bo.Now().Add(48 * time.Hour).Truncate(time.Hour)
-	item := desk.SaleItem{Product: mine()[0].Key, Quantity: 1, From: from, Until: from.Add(2 * time.Hour)}
-	id := c.do(c.bo, wish.OpenSale{Items: []desk.SaleItem{item}})
+	item := view.SaleItem{Product: mine()[0].Key, Quantity: 1, From: from, Until: from.Add(2 * time.Hour)}
+	id := c.do(c.bo, sales.OpenSale{Items: []view.SaleItem{item}})
 	free := mine()[0].Free
 	bo.shows("20.00 true true", bo.sale(id).Amount, free[0].Until.Equal(from), free[1].From.Equal(item.Until))
 	for _, listing := range []string{"", repair} {
 		month := askBank(bo, api.CalendarRoute, api.CalendarRequest{Listing: listing, Month: from.Local().Format(api.MonthLayout)})
 		bo.shows("0 1", len(month.Bookings), len(month.Sales))
 	}
-	c.do(c.ana, wish.PaySale{Sale: id})
-	if _, err := c.ana.Do(t.Context(), wish.PaySale{Sale: id}); !reason.Is(err, "sale/nothing-due") {
+	c.do(c.ana, sales.PaySale{Sale: id})
+	if _, err := c.ana.Do(t.Context(), sales.PaySale{Sale: id}); !reason.Is(err, "sale/nothing-due") {
 		t.Errorf("entering the payment twice: %v", err)
 	}
 	bo.confirmAll(ana)
 	report := askBank(ana, api.ReportRoute, api.ReportRequest{Unit: "euro"})
 	bo.shows("paid 2.00 18.00", bo.sale(id).Payment, report.Income.Total, report.Liabilities.Closing)
-	c.do(c.bo, wish.CloseListing{ID: repair})
+	c.do(c.bo, market.CloseListing{ID: repair})
 	bo.shows("[]", mine())
 }
 
@@ -132,9 +137,9 @@ func TestSalesArePacked(t *testing.T) {
 	tier.Race(t)
 	t.Parallel()
 	c, ana, _ := newSellers(t)
-	list := wish.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\nrye,Rye,1.50 euro\n")}
-	c.do(c.ana, wish.ImportCatalogue{SupplierFile: list})
-	order := c.do(c.ana, wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Title: "Flour"})
+	list := orders.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\nrye,Rye,1.50 euro\n")}
+	c.do(c.ana, orders.ImportCatalogue{SupplierFile: list})
+	order := c.do(c.ana, orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Mill"}, Title: "Flour"})
 	c.decide("storefront:supplier=Mill")
 	first := askBank(ana, api.ProductsRoute, api.ProductsRequest{Page: api.Page{Limit: 1}})
 	rest := askBank(ana, api.ProductsRoute, api.ProductsRequest{Page: api.Page{After: first.Next}})
@@ -142,7 +147,7 @@ func TestSalesArePacked(t *testing.T) {
 	x := ana.sale(c.do(c.ana, sellOne("Rye")))
 	o := askBank(ana, api.OrderRoute, api.OrderRequest{ID: order, Members: true})
 	ana.shows(x.Reference+" 1 0 0", o.Sales[0].Reference, o.Articles[0].Customers, o.Articles[0].Surplus, len(x.Warnings))
-	c.do(c.ana, wish.CancelOrder{Order: order})
+	c.do(c.ana, orders.CancelOrder{Order: order})
 	ana.shows("cancelled 0.00", ana.sale(x.Reference).Status, ana.sale(x.Reference).Due)
 }
 
@@ -155,7 +160,7 @@ func TestStorefrontSettingsFollowDecision(t *testing.T) {
 	if err := jpeg.Encode(&logo, image.NewGray(image.Rect(0, 0, 640, 100)), nil); err != nil {
 		t.Fatal(err)
 	}
-	c.do(c.ana, wish.EditStorefront{Colour: new("#2F6B3C"), Logo: new(logo.Bytes())})
+	c.do(c.ana, sales.EditStorefront{Colour: new("#2F6B3C"), Logo: new(logo.Bytes())})
 	c.decide("storefront:off")
 	ana.shows("[]", askBank(ana, api.ProductsRoute, api.ProductsRequest{}).Products)
 	c.decide("storefront")
@@ -164,14 +169,14 @@ func TestStorefrontSettingsFollowDecision(t *testing.T) {
 	size, err := png.DecodeConfig(bytes.NewReader(f.Logo))
 	ana.shows("Oil, bread and more https://shop.example.org #2f6b3c Bo true true 320 <nil>",
 		f.Name, f.Address, f.Colour, f.Host.Name, f.Shelf, f.About, size.Width, err)
-	if _, err := c.ana.Do(t.Context(), wish.OpenProposal{Title: "Shop", Effects: []string{"storefront:shelf=maybe"}}); !reason.Is(err, "storefront/setting") {
+	if _, err := c.ana.Do(t.Context(), decide.OpenProposal{Title: "Shop", Effects: []string{"storefront:shelf=maybe"}}); !reason.Is(err, "storefront/setting") {
 		t.Errorf("a wrong setting: %v", err)
 	}
 }
 
 func TestFirstBuyerReplacesTheTreasurer(t *testing.T) {
 	k := newBookkeeping(t)
-	k.do(wish.OpenOrder{SupplierFile: millList("1.50"), Title: "Flour"})
+	k.do(orders.OpenOrder{SupplierFile: millList("1.50"), Title: "Flour"})
 	k.wantBilled("alone", k.cautions("office:Bo,buyer"), "[caution/first-buyer]")
 	k.wantBilled("together", k.cautions("office:Bo,buyer", "office:Ana,buyer"), "[]")
 }

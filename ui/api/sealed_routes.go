@@ -3,15 +3,19 @@ package api
 import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/computer"
+	"coop/node/service/messages"
+	"coop/node/service/people"
 )
 
 // sealedCommands lists the commands for messages and private details.
 var sealedCommands = []CommandSpec{
-	declareCommand[wish.SendMessage]("send-message", "send a private message"),
-	declareCommand[wish.EraseMessage]("erase-message", "permanently erase the user's own message"),
-	declareCommand[wish.SavePrivateDetails]("save-private-details", "give a person's details to the membership admins"),
-	declareCommand[wish.ErasePrivateDetails]("erase-private-details", "permanently erase a person's private details"),
+	declareCommand[messages.SendMessage]("send-message", "send a private message"),
+	declareCommand[messages.EraseMessage]("erase-message", "permanently erase the user's own message"),
+	declareCommand[people.SavePrivateDetails]("save-private-details",
+		"give a person's details to the membership admins"),
+	declareCommand[people.ErasePrivateDetails]("erase-private-details", "permanently erase a person's private details"),
 }
 
 // The endpoints for messages and private details, other than commands.
@@ -35,17 +39,17 @@ var (
 )
 
 // warnOfKeys says what a command means for sealed texts and their keys, in a co-op that has any.
-func warnOfKeys(pr *Presenter, cmd wish.Command, out *CommandResult) {
+func warnOfKeys(pr *Presenter, cmd command.Command, out *CommandResult) {
 	var warning *reason.Reason
 	switch cmd := cmd.(type) {
-	case wish.ChangeMember:
+	case people.ChangeMember:
 		if cmd.What == member.ChangeResigned || cmd.What == member.ChangeDied {
 			warning = reason.New("sealed/departure")
 		}
-	case wish.RevokeDevice:
+	case computer.RevokeDevice:
 		warning = reason.New("sealed/removed-device")
-	case wish.SavePrivateDetails:
-		warning = pr.SoleAdmin()
+	case people.SavePrivateDetails:
+		warning = people.SoleAdmin(pr.View)
 	}
 	if warning != nil && pr.State.Sealed.Len() > 0 {
 		out.Warnings = append(out.Warnings, pr.localize(warning))

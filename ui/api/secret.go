@@ -8,6 +8,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
+	"coop/node/service/decide"
+	"coop/node/service/peers"
 )
 
 type (
@@ -54,8 +56,9 @@ type (
 func getTrustees(pr *Presenter, _ Nothing) (TrusteesResponse, error) {
 	s := pr.State.Proposals
 	return TrusteesResponse{
-		Trustees: pr.seats(s.Trustees().Devices), ReadyKeys: s.ReadyKeys(), Warning: pr.localize(pr.KeyWarning()),
-		Awaited: deviceOwners(pr, s.AwaitedTrustees()), Blamed: deviceOwners(pr, pr.BlamedTrustees()),
+		Trustees: pr.seats(s.Trustees().Devices), ReadyKeys: s.ReadyKeys(),
+		Warning: pr.localize(decide.KeyWarning(pr.View)),
+		Awaited: deviceOwners(pr, s.AwaitedTrustees()), Blamed: deviceOwners(pr, decide.BlamedTrustees(pr.View)),
 	}, nil
 }
 
@@ -147,7 +150,8 @@ func secretStage(pr *Presenter, p proposal.Proposal, poll proposal.Poll) (stage 
 	case !x.Supported:
 		return "unsupported", reason.New("secrecy/unsupported")
 	case !hasKey:
-		return "preparing", reason.New("secrecy/no-key", cmp.Or(pr.KeyWarning(), reason.New("secret/no-key")))
+		return "preparing", reason.New("secrecy/no-key",
+			cmp.Or(decide.KeyWarning(pr.View), reason.New("secret/no-key")))
 	case pr.Coop.CheckSecretVoting(p.ID) != nil && s.Items.Has(p.ID) && s.CheckCountable(pr.State.People, p) == nil:
 		return "preparing", reason.New("secrecy/pending-in-hall")
 	case pr.Coop.CheckSecretVoting(p.ID) != nil:
@@ -173,7 +177,7 @@ func (pr *Presenter) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
 	}
 	g, _ := s.Grants.Get(me)
 	if s.Unclosed(p.ID) {
-		grantors = pr.Represented(p)
+		grantors = decide.Represented(pr.View, p)
 		if g.Covers(poll) {
 			holder = g.Holder
 		}
@@ -192,7 +196,7 @@ func (pr *Presenter) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
 // secretBallot describes the ballot with an ID, which is zero if the voter has none.
 func secretBallot(pr *Presenter, p proposal.Proposal, voter, id record.ID) SecretBallot {
 	s := pr.State.Proposals
-	out := SecretBallot{Voter: pr.who(voter), MayCast: pr.CheckSecretBallot(p, voter) == nil}
+	out := SecretBallot{Voter: pr.who(voter), MayCast: decide.CheckSecretBallot(pr.View, p, voter) == nil}
 	b, cast := s.SealedBallots.Get(id)
 	if !cast {
 		return out
@@ -205,7 +209,7 @@ func secretBallot(pr *Presenter, p proposal.Proposal, voter, id record.ID) Secre
 		status, said = "counted", reason.New("tracking/counted")
 	case p.Status != proposal.StatusOpen || (!inSum && !s.Unclosed(p.ID)):
 		status, said = "uncounted", reason.New("tracking/uncounted")
-	case slices.Contains(pr.Kept(), id):
+	case slices.Contains(peers.Kept(pr.View), id):
 		status, said = "unsent", reason.New("tracking/unsent")
 	case !pr.State.Committed.Proposals.SealedBallots.Has(id):
 		status, said = "pending", reason.New("tracking/pending")

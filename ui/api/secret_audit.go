@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 type (
@@ -66,7 +66,7 @@ func (pr *Presenter) recordBody(id record.ID) []byte {
 }
 
 func getBelenios(pr *Presenter, q IDRequest) (BeleniosResponse, error) {
-	p, err := desk.FindProposal(pr.State, q.ID)
+	p, err := view.FindProposal(pr.State, q.ID)
 	if err != nil {
 		return BeleniosResponse{}, err
 	}

@@ -6,8 +6,8 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -19,16 +19,16 @@ func TestSecretTurnoutIncludesProxiesBeforeTheClose(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, true, "Bo", "Chi", "Dee", "Eli")
 	all, bo, chi := append([]*nodetest.House{ana}, rest...), rest[0], rest[1]
 	nodetest.Decide([]string{"trustees:Ana,Dee,Eli", "bylaw:proxy-max=1"}, all...)
-	chi.Does(wish.SetProxy{Holder: "Bo"})
-	id := ana.Does(wish.OpenProposal{Title: "Van", Secret: true})
+	chi.Does(decide.SetProxy{Holder: "Bo"})
+	id := ana.Does(decide.OpenProposal{Title: "Van", Secret: true})
 	nodetest.AwaitSame(all...)
-	bo.Does(wish.SupportProposal{Proposal: id.String()})
-	bo.Await("the key", func(v *desk.View) bool { return v.State.Committed.Proposals.CheckSecretVoting(id) == nil })
-	bo.Does(wish.VoteByProxy{Proposal: id.String(), Grantor: "Chi", Choices: []string{string(proposal.No)}})
+	bo.Does(decide.SupportProposal{Proposal: id.String()})
+	bo.Await("the key", func(v *view.View) bool { return v.State.Committed.Proposals.CheckSecretVoting(id) == nil })
+	bo.Does(decide.VoteByProxy{Proposal: id.String(), Grantor: "Chi", Choices: []string{string(proposal.No)}})
 
 	var p api.Proposal
 	var err error
-	unread := bo.Read(t.Context(), func(v *desk.View) {
+	unread := bo.Read(t.Context(), func(v *view.View) {
 		p, err = api.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id.String()})
 	})
 	if unread != nil || err != nil {

@@ -29,9 +29,10 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/sealed"
 	"coop/node"
-	"coop/node/desk"
-	"coop/node/wish"
-	"coop/ui/api/internal/facts"
+	"coop/node/command"
+	"coop/node/service/payments"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -84,10 +85,10 @@ type Process struct {
 	SyncNetwork func(context.Context) error
 	// ReadNetwork calls read for each data folder on this computer that has the network of a name and a member. It is
 	// nil on a phone.
-	ReadNetwork func(ctx context.Context, name string, member record.ID, read func(*desk.View)) error
+	ReadNetwork func(ctx context.Context, name string, member record.ID, read func(*view.View)) error
 
 	// ForPages makes messages leave out the figures that the user's pages hide.
-	// See [desk.View.ForPages].
+	// See [view.View.ForPages].
 	ForPages bool
 }
 
@@ -170,7 +171,7 @@ func untyped[Q, A any](r Route[Q, A]) untypedRoute {
 //go:noinline
 func serveQuery(r untypedRoute, read func(pr *Presenter, q any) (any, error)) func(*Server) handlerEntry {
 	return serveCall(r, func(s *Server, ctx context.Context, q any) (out any, err error) {
-		asked := s.node.Read(ctx, func(v *desk.View) {
+		asked := s.node.Read(ctx, func(v *view.View) {
 			var pr *Presenter
 			if pr, err = s.presenterOf(v).OnBehalfOfOwner(node.Behalf(ctx)); err == nil {
 				out, err = read(pr, q)
@@ -351,10 +352,10 @@ func (s *Server) commandHandler(row CommandSpec) http.Handler {
 
 // do executes a command and describes the result in the same pass through the
 // node's event loop, so no other change can come between them.
-func (s *Server) do(ctx context.Context, cmd wish.Command) (out CommandResult, err error) {
+func (s *Server) do(ctx context.Context, cmd command.Command) (out CommandResult, err error) {
 	var said error
 	doubts := s.doubtsBefore(ctx, cmd)
-	_, err = s.node.Do(ctx, cmd, func(v *desk.View, ids []record.ID, refused error) {
+	_, err = s.node.Do(ctx, cmd, func(v *view.View, ids []record.ID, refused error) {
 		pr := s.presenterOf(v)
 		if refused != nil {
 			said = pr.Error(refused)
@@ -435,7 +436,7 @@ func (s *Server) speaker() (out words.Speaker) {
 	if s.node == nil {
 		return out
 	}
-	_ = s.node.Read(context.Background(), func(v *desk.View) {
+	_ = s.node.Read(context.Background(), func(v *view.View) {
 		if v.State != nil {
 			out = s.presenterOf(v).speaker
 		}
@@ -469,13 +470,13 @@ func (pr *Presenter) describeResult(ids []record.ID) CommandResult {
 	}
 	out.Admitted = pr.admittedBy(out.ID)
 	out.Committed = out.Waits == nil
-	if p, ok := facts.PaymentOfRecord(pr.View, out.ID); ok {
+	if p, ok := payments.PaymentOfRecord(pr.View, out.ID); ok {
 		paid := pr.payment(p)
 		out.Payment = &paid
 	}
 	pr.addWarnings(&out)
 	out.ID = pr.State.Orders.OpenedBy(out.ID) // the next order of a series has an ID of its own
-	if why := pr.Own().Unsynced(); why != nil {
+	if why := tellers.Unsynced(pr.Own()); why != nil {
 		out.Warnings = append(out.Warnings, pr.localize(why))
 	}
 	return out

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/shelf"
 	"coop/internal/alphabet"
-	"coop/node/desk"
+	"coop/node/service/orders"
 )
 
 type (
@@ -90,7 +90,7 @@ func listShelf(pr *Presenter, _ Nothing) (ShelfResponse, error) {
 			Code: item.Code, Name: item.Name, Weighed: a.Weighed(), Price: pr.amount(item.Price, item.Unit),
 			Unit: item.Unit, Fund: pr.who(item.Fund), Quantity: signed(item.Quantity),
 			Shrinkage: signed(item.Shrinkage),
-			Label:     desk.Code{Item: item.Code}.Text(pr.State),
+			Label:     orders.Code{Item: item.Code}.Text(pr.State),
 
 			Description: details.Description, Photo: details.Photo, Limit: details.Limit,
 		})
@@ -104,7 +104,7 @@ func listShelf(pr *Presenter, _ Nothing) (ShelfResponse, error) {
 		if !out.Buyer || searched > maxSurplusOrders {
 			break
 		}
-		if len(desk.Surplus(pr.State, o.ID)) > 0 {
+		if len(orders.Surplus(pr.State, o.ID)) > 0 {
 			out.Surplus = append(out.Surplus, *pr.item(o.ID))
 		}
 	}
@@ -136,7 +136,7 @@ func listShelfBookings(pr *Presenter, q BookingsRequest) (BookingsResponse, erro
 }
 
 func getShelfBooking(pr *Presenter, q IDRequest) (ShelfBooking, error) {
-	b, err := desk.FindBooking(pr.State, q.ID)
+	b, err := orders.FindBooking(pr.State, q.ID)
 	return pr.ShelfBooking(b), err
 }
 
@@ -145,7 +145,8 @@ func (pr *Presenter) ShelfBooking(b shelf.Booking) ShelfBooking {
 	committed, _ := pr.State.Committed.Shop.Bookings.Get(b.ID)
 	out := ShelfBooking{
 		ID: b.ID, By: pr.who(b.By), Time: time.UnixMilli(b.Time).UTC(), Total: pr.amount(b.Total, b.Unit), Unit: b.Unit,
-		Status: string(b.Status), Committed: committed.Status == b.Status, Held: pr.localize(pr.UnpaidCost(b.ID)),
+		Status: string(b.Status), Committed: committed.Status == b.Status,
+		Held: pr.localize(orders.UnpaidCost(pr.View, b.ID)),
 	}
 	for _, l := range b.Lines {
 		a := shelf.Item{Per: l.Per}.Article()

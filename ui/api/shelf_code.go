@@ -4,8 +4,9 @@ import (
 	"cmp"
 
 	"coop/crdt/record"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/orders"
+	"coop/node/view"
 )
 
 type (
@@ -36,31 +37,31 @@ type (
 )
 
 func makeCode(pr *Presenter, q MakeCodeRequest) (out Code, err error) {
-	if p, err := desk.FindPayment(pr.State, q.For); err == nil && p.Asked {
-		return describeCode(pr, desk.Code{Payee: p.To, Unit: p.Unit, Amount: p.Amount, For: p.ID}), nil
+	if p, err := view.FindPayment(pr.State, q.For); err == nil && p.Asked {
+		return describeCode(pr, orders.Code{Payee: p.To, Unit: p.Unit, Amount: p.Amount, For: p.ID}), nil
 	}
-	var c desk.Code
+	var c orders.Code
 	if q.For != "" {
-		l, err := desk.FindListing(pr.State, q.For)
+		l, err := view.FindListing(pr.State, q.For)
 		if err != nil {
 			return out, err
 		}
 		c.For = l.ID
 	}
-	if c.Payee, err = desk.FindAccount(pr.State, cmp.Or(q.To, pr.Me.ID.String())); err != nil {
+	if c.Payee, err = view.FindAccount(pr.State, cmp.Or(q.To, pr.Me.ID.String())); err != nil {
 		return out, err
 	}
-	u, n, err := wish.ReadAmount(pr.State, cmp.Or(q.Amount, "0"), q.Unit)
+	u, n, err := command.ReadAmount(pr.State, cmp.Or(q.Amount, "0"), q.Unit)
 	c.Unit, c.Amount = u.Code, n
 	return describeCode(pr, c), err
 }
 
 func readCode(pr *Presenter, q ReadCodeRequest) (Code, error) {
-	c, err := desk.ReadCode(pr.State, q.Text)
+	c, err := orders.ReadCode(pr.State, q.Text)
 	return describeCode(pr, c), err
 }
 
-func describeCode(pr *Presenter, c desk.Code) Code {
+func describeCode(pr *Presenter, c orders.Code) Code {
 	out := Code{Text: c.Text(pr.State), Item: c.Item, Unit: c.Unit, For: idOf(c.For)}
 	if c.Item == "" {
 		out.To = new(pr.who(c.Payee))

@@ -1,14 +1,16 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/orders"
 
 // shelfCommands lists the commands for the shop shelf.
 var shelfCommands = []CommandSpec{
-	declareCommand[wish.StockShelf]("stock-shelf", "add, change, count or remove items on the shop shelf, as a buyer"),
-	declareCommand[wish.ShelveSurplus]("shelve-surplus", "put the surplus of a settled order on the shelf, as a buyer"),
-	declareCommand[wish.TakeFromShelf]("take-from-shelf", "book goods from the shelf and pay for them"),
-	declareCommand[wish.PayBooking]("pay-booking", "pay an unpaid booking"),
-	declareCommand[wish.RefundBooking]("refund-booking", "reverse someone else's booking, as a buyer"),
+	declareCommand[orders.StockShelf]("stock-shelf",
+		"add, change, count or remove items on the shop shelf, as a buyer"),
+	declareCommand[orders.ShelveSurplus]("shelve-surplus",
+		"put the surplus of a settled order on the shelf, as a buyer"),
+	declareCommand[orders.TakeFromShelf]("take-from-shelf", "book goods from the shelf and pay for them"),
+	declareCommand[orders.PayBooking]("pay-booking", "pay an unpaid booking"),
+	declareCommand[orders.RefundBooking]("refund-booking", "reverse someone else's booking, as a buyer"),
 }
 
 // The endpoints for the shop shelf and for QR codes, other than commands.

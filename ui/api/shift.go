@@ -11,7 +11,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/shift"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/service/work"
 	"coop/ui/api/internal/ical"
 )
 
@@ -97,7 +97,7 @@ func listShifts(pr *Presenter, _ Nothing) (out ShiftsResponse, err error) {
 }
 
 func listShiftDates(pr *Presenter, q IDRequest) (out ShiftsResponse, err error) {
-	s, err := desk.FindShift(pr.State, q.ID)
+	s, err := work.FindShift(pr.State, q.ID)
 	for n := range s.Slots {
 		s, slot, _ := pr.State.Shifts.Find(s.ID, n+1)
 		out.Dates = append(out.Dates, describeShiftDate(pr, s, slot))
@@ -160,7 +160,7 @@ func slotActions(pr *Presenter, s shift.Shift, slot shift.Slot) []string {
 	add("leave", slot.Open() && (now < slot.Until || details.Edits > 0) && signedUp)
 	add("cancel", slot.Open() && organizes)
 	add("confirm", !slot.Cancelled && now >= slot.From && organizes)
-	add("confirm-organizer", pr.MayVouch(s, slot))
+	add("confirm-organizer", work.MayVouch(pr.View, s, slot))
 	edits := organizes && pr.State.People.Has(member.ShopEdits) // an export keeps the actions of its rules
 	add("edit", edits)
 	add("move", edits && slot.Open())
@@ -172,7 +172,7 @@ func getParticipation(pr *Presenter, q ParticipationRequest) (out ParticipationR
 	if err != nil {
 		return out, parse.Or(err, reason.New("shift/day", q.Day))
 	}
-	out.From, out.Until = pr.ShiftPeriod(day)
+	out.From, out.Until = work.ShiftPeriod(pr.View, day)
 	out.Target, out.People = pr.State.People.Bylaws.Number(member.ShiftPoints), []Participation{}
 	for id, m := range pr.State.People.Members.All() {
 		points := pr.State.Shifts.Points(id, out.From.UnixMilli(), out.Until.UnixMilli())

@@ -1,15 +1,15 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/work"
 
 // shiftCommands lists the commands for work shifts.
 var shiftCommands = []CommandSpec{
-	declareCommand[wish.OpenShift]("open-shift", "announce a work shift with one or more dates"),
-	declareCommand[wish.EditShift]("edit-shift", "change a shift, or move or add dates, as its organizer"),
-	declareCommand[wish.JoinShift]("join-shift", "sign up for a date of a shift, or join its waiting list"),
-	declareCommand[wish.LeaveShift]("leave-shift", "withdraw from a date of a shift"),
-	declareCommand[wish.CancelShift]("cancel-shift", "cancel a date of a shift, as its organizer"),
-	declareCommand[wish.ConfirmShift]("confirm-shift", "confirm who attended a shift"),
+	declareCommand[work.OpenShift]("open-shift", "announce a work shift with one or more dates"),
+	declareCommand[work.EditShift]("edit-shift", "change a shift, or move or add dates, as its organizer"),
+	declareCommand[work.JoinShift]("join-shift", "sign up for a date of a shift, or join its waiting list"),
+	declareCommand[work.LeaveShift]("leave-shift", "withdraw from a date of a shift"),
+	declareCommand[work.CancelShift]("cancel-shift", "cancel a date of a shift, as its organizer"),
+	declareCommand[work.ConfirmShift]("confirm-shift", "confirm who attended a shift"),
 }
 
 // The endpoints for work shifts, other than commands.

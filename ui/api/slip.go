@@ -9,20 +9,20 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
-	"coop/node/desk"
 	"coop/node/report"
-	"coop/node/wish"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/books"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 var slipCommands = []CommandSpec{
-	declareCommand[wish.EnterSlips]("enter-slips", "enter payments from paper slips, each with its day"),
-	declareCommand[wish.AcceptSlips]("accept-slips", "accept several payments and requests, also for others"),
+	declareCommand[payments.EnterSlips]("enter-slips", "enter payments from paper slips, each with its day"),
+	declareCommand[payments.AcceptSlips]("accept-slips", "accept several payments and requests, also for others"),
 }
 
 // The endpoints for paper slips.
 var (
-	SlipsPreviewRoute = query(previewSlips, Route[wish.EnterSlips, SlipsResponse]{Path: "slips/preview", Acts: true,
+	SlipsPreviewRoute = query(previewSlips, Route[payments.EnterSlips, SlipsResponse]{Path: "slips/preview", Acts: true,
 		Does: "show what entering paper slips would do"})
 	WaitingSlipsRoute = query(listWaitingSlips, Route[Nothing, PaymentsResponse]{Path: "slips/waiting",
 		Does: "list the payments and requests that the user can accept, also for others, oldest first"})
@@ -55,7 +55,7 @@ type (
 	}
 )
 
-func previewSlips(pr *Presenter, cmd wish.EnterSlips) (SlipsResponse, error) {
+func previewSlips(pr *Presenter, cmd payments.EnterSlips) (SlipsResponse, error) {
 	plan, err := cmd.Plan(pr.View)
 	if err != nil {
 		return SlipsResponse{}, err
@@ -81,7 +81,7 @@ func previewSlips(pr *Presenter, cmd wish.EnterSlips) (SlipsResponse, error) {
 	return out, nil
 }
 
-func slipOutcome(pr *Presenter, s wish.PlannedSlip) (string, *reason.Reason) {
+func slipOutcome(pr *Presenter, s payments.PlannedSlip) (string, *reason.Reason) {
 	refunded, _ := pr.State.Ledger.Returned.Get(s.Earlier)
 	switch earlier, _ := pr.State.Ledger.Payments.Get(s.Earlier); {
 	case s.Corrects:
@@ -105,7 +105,7 @@ func slipOutcome(pr *Presenter, s wish.PlannedSlip) (string, *reason.Reason) {
 }
 
 func listWaitingSlips(pr *Presenter, _ Nothing) (PaymentsResponse, error) {
-	return PaymentsResponse{Payments: convertAll(pr.WaitingSlips(), pr.payment)}, nil
+	return PaymentsResponse{Payments: convertAll(payments.WaitingSlips(pr.View), pr.payment)}, nil
 }
 
 // statedDay returns the day that a payment, an imported balance or a correction states, or "".
@@ -138,7 +138,7 @@ func payerAbsence(pr *Presenter, p ledger.Payment) string {
 	case pr.State.Ledger.StatedDay(p) == 0 && !(payer.Gone() && pr.State.Ledger.IsFund(pr.State.People, p.To)):
 	case p.Status == ledger.StatusPending && payer.WithoutDevice():
 		return "no-device"
-	case p.Status == ledger.StatusDeclined && payer.Gone() && facts.CorrectionOf(pr.View, p) == record.ID{}:
+	case p.Status == ledger.StatusDeclined && payer.Gone() && books.CorrectionOf(pr.View, p) == record.ID{}:
 		return "gone"
 	}
 	return ""
@@ -158,7 +158,7 @@ func (p Payment) Date() time.Time { return Movement{Day: p.Day, Time: p.Time}.Da
 // CountsOn returns [Payment.Counts] as a local time.
 func (p Payment) CountsOn() time.Time { return Movement{Day: p.Counts}.Date() }
 
-func doubtEntered(v *desk.View, cmd wish.EnterSlips) []*reason.Reason {
+func doubtEntered(v *view.View, cmd payments.EnterSlips) []*reason.Reason {
 	plan, _ := cmd.Plan(v)
 	all := plan.Warnings
 	for _, slip := range plan.Slips {
@@ -169,10 +169,10 @@ func doubtEntered(v *desk.View, cmd wish.EnterSlips) []*reason.Reason {
 	return all
 }
 
-func doubtAccepted(v *desk.View, payments ...string) (all []*reason.Reason) {
-	for _, typed := range payments {
-		p, _ := desk.FindPayment(v.State, typed)
-		if doubt := v.SlipDoubt(p); doubt != nil {
+func doubtAccepted(v *view.View, list ...string) (all []*reason.Reason) {
+	for _, typed := range list {
+		p, _ := view.FindPayment(v.State, typed)
+		if doubt := payments.SlipDoubt(v, p); doubt != nil {
 			all = append(all, doubt)
 		}
 	}
@@ -199,7 +199,7 @@ func unacceptedSlips(pr *Presenter, unit string, days report.Days) *Localized {
 // warnOfDays adds the result of [Server.doubtsBefore], or else any doubt about the day of a command's payment.
 func warnOfDays(pr *Presenter, doubts []*reason.Reason, out *CommandResult) {
 	if p := out.Payment; doubts == nil && p != nil && p.Day != "" {
-		if doubt := pr.DayWarning(bank.DayOf(p.Date())); doubt != nil {
+		if doubt := payments.DayWarning(pr.View, bank.DayOf(p.Date())); doubt != nil {
 			doubts = append(doubts, doubt)
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -16,9 +16,9 @@ func TestFeeFollowsItsSlip(t *testing.T) {
 		nodetest.AwaitSame(k.ana.House, k.bo.House)
 		return askBank(k.ana, api.ReportRoute, api.ReportRequest{Unit: "euro", FirstDay: day, LastDay: day}).Circulation.Turnover
 	}
-	id := k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: day, From: "Ana", To: "Bo", Amount: "10 euro"}}})
-	k.bo.Does(wish.Accept{Payment: id})
+	id := k.do(payments.EnterSlips{Slips: []payments.Slip{{Day: day, From: "Ana", To: "Bo", Amount: "10 euro"}}})
+	k.bo.Does(payments.Accept{Payment: id})
 	k.wantBilled("paid on that day", paid(), "10.20")
-	k.bo.Does(wish.Reverse{Payment: id, Amount: "9"})
+	k.bo.Does(payments.Reverse{Payment: id, Amount: "9"})
 	k.wantBilled("after the refund", paid(), "1.02")
 }

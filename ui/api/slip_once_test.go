@@ -12,9 +12,13 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/report"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -22,7 +26,7 @@ func TestLeaversUnpaidSlipIsListed(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: k.ana.See().Today().String(), From: "Bo", To: "Ana", Amount: "2 euro"}}})
+	k.do(payments.EnterSlips{Slips: []payments.Slip{{Day: k.ana.See().Today().String(), From: "Bo", To: "Ana", Amount: "2 euro"}}})
 	k.boLeaves()
 	k.wantBilled("leavers", len(askBank(k.ana, api.LeaversRoute, api.Nothing{}).Leavers), "1")
 	k.wantBilled("unpaid slips", len(askBank(k.ana, api.UnsettledRoute, api.WhoRequest{Who: "Bo"}).Slips), "1")
@@ -34,18 +38,18 @@ func TestSlipGoesBackOnce(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	id := k.do(wish.Pay{Who: "Bo", Amount: "3 euro", Day: "2024-05-14"})
-	k.bo.Does(wish.Accept{Payment: id})
+	id := k.do(payments.Pay{Who: "Bo", Amount: "3 euro", Day: "2024-05-14"})
+	k.bo.Does(payments.Accept{Payment: id})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	back := []string{"adjust:Bo,Ana,2 euro,Cancelled," + id}
 	nodetest.Decide(back, k.ana.House, k.bo.House)
-	k.bo.Refuses(wish.Reverse{Payment: id, Amount: "2"}, "reversal/decided")
-	k.ana.Refuses(wish.OpenProposal{Title: "Again", Effects: back}, "reversal/too-much")
+	k.bo.Refuses(payments.Reverse{Payment: id, Amount: "2"}, "reversal/decided")
+	k.ana.Refuses(decide.OpenProposal{Title: "Again", Effects: back}, "reversal/too-much")
 	k.wantBilled("left", askBank(k.ana, api.PaymentRoute, api.IDRequest{ID: id}).Left, "1.00")
 
 	nodetest.Decide([]string{"adjust:Bo,treasury,1 euro,Wrong payee," + id}, k.ana.House, k.bo.House)
 	before := k.ana.See().State.Ledger.Payments.Len()
-	k.do(wish.EnterSlips{Slips: []wish.Slip{
+	k.do(payments.EnterSlips{Slips: []payments.Slip{
 		{Day: "2024-05-14", From: "Ana", To: "treasury", Amount: "1 euro"},
 		{Day: "2024-05-15", From: "Ana", To: "treasury", Amount: "2 euro"},
 	}})
@@ -56,11 +60,11 @@ func TestNotesTellEqualSlipsApart(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	slip := func(note string) wish.Slip {
-		return wish.Slip{Day: "2024-05-14", From: "Ana", To: "treasury", Amount: "1 euro", Note: note}
+	slip := func(note string) payments.Slip {
+		return payments.Slip{Day: "2024-05-14", From: "Ana", To: "treasury", Amount: "1 euro", Note: note}
 	}
-	k.do(wish.EnterSlips{Slips: []wish.Slip{slip("Hedge")}})
-	id := k.do(wish.EnterSlips{Slips: []wish.Slip{slip("Gift"), slip("Hedge")}})
+	k.do(payments.EnterSlips{Slips: []payments.Slip{slip("Hedge")}})
+	id := k.do(payments.EnterSlips{Slips: []payments.Slip{slip("Gift"), slip("Hedge")}})
 	p := askBank(k.ana, api.PaymentRoute, api.IDRequest{ID: id})
 	k.wantBilled("the new slip", []any{p.Note, p.Cause != nil}, "[Gift true]")
 }
@@ -69,8 +73,8 @@ func TestRequestThatASlipPaidIsMarked(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	id := k.do(wish.Request{Who: "Bo", Amount: "2 euro"})
-	k.bo.Does(wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Bo", To: "Ana", Amount: "2 euro"}}})
+	id := k.do(payments.Request{Who: "Bo", Amount: "2 euro"})
+	k.bo.Does(payments.EnterSlips{Slips: []payments.Slip{{Day: "2024-05-14", From: "Bo", To: "Ana", Amount: "2 euro"}}})
 	wantSaid(t, askBank(k.bo, api.PaymentRoute, api.IDRequest{ID: id}).Doubt, "slip/similar")
 }
 
@@ -78,13 +82,13 @@ func TestPrivateNotesTellEqualSlipsApart(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	slips := func(note string) wish.EnterSlips {
-		return wish.EnterSlips{PrivateNotes: true,
-			Slips: []wish.Slip{{Day: "2024-05-14", From: "Ana", To: "Bo", Amount: "1 euro", Note: note}}}
+	slips := func(note string) payments.EnterSlips {
+		return payments.EnterSlips{PrivateNotes: true,
+			Slips: []payments.Slip{{Day: "2024-05-14", From: "Ana", To: "Bo", Amount: "1 euro", Note: note}}}
 	}
 	k.do(slips("Morning"))
 	for note, want := range map[string]string{"Morning": "0", "Evening": "1"} {
-		k.wantBilled("warnings for "+note, nodetest.Ask(k.ana.House, func(v *desk.View) int {
+		k.wantBilled("warnings for "+note, nodetest.Ask(k.ana.House, func(v *view.View) int {
 			plan, _ := slips(note).Plan(v)
 			return strings.Count(fmt.Sprint(plan.Warnings), "slip/private-note")
 		}), want)
@@ -95,7 +99,7 @@ func TestJournalHasTheDayOfASlip(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.do(wish.Pay{Who: "treasury", Amount: "3 euro", Day: "2024-05-14"})
+	k.do(payments.Pay{Who: "treasury", Amount: "3 euro", Day: "2024-05-14"})
 	var journal strings.Builder
 	e := report.Export{State: k.ana.See().State, Zone: time.UTC, Name: record.ID.Short,
 		Purpose: func(ledger.Payment) string { return "" }}
@@ -108,8 +112,8 @@ func TestSettlementWarnsOfASlipThatStaysOpen(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.bo.Does(wish.Pay{Who: "treasury", Amount: "1 euro"})
-	k.bo.Does(wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Ana", To: "Bo", Amount: "2 euro"}}})
+	k.bo.Does(payments.Pay{Who: "treasury", Amount: "1 euro"})
+	k.bo.Does(payments.EnterSlips{Slips: []payments.Slip{{Day: "2024-05-14", From: "Ana", To: "Bo", Amount: "2 euro"}}})
 	k.boLeaves()
 	wantStrings(t, k.cautions("estate:Bo,euro,write-off"), "caution/open-slip")
 }
@@ -118,15 +122,15 @@ func TestLeavingHelperPassesPrivateNotesOn(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Edith"}, Helpers: []string{"Bo"}})
-	k.bo.Does(wish.EnterSlips{PrivateNotes: true,
-		Slips: []wish.Slip{{Day: "2024-05-14", From: "Bo", To: "Edith", Amount: "1 euro", Note: "Ride"}}})
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Edith"}, Helpers: []string{"Bo"}})
+	k.bo.Does(payments.EnterSlips{PrivateNotes: true,
+		Slips: []payments.Slip{{Day: "2024-05-14", From: "Bo", To: "Edith", Amount: "1 euro", Note: "Ride"}}})
 	wantSaid(t, askBank(k.bo, api.UnsettledRoute, api.WhoRequest{}).Warning, "leave/sole-helper")
 	nodetest.Decide([]string{"office:Bo,sponsor"}, k.ana.House, k.bo.House)
-	k.bo.Does(wish.AddHelper{Helper: "Ana", Of: "Edith"})
+	k.bo.Does(people.AddHelper{Helper: "Ana", Of: "Edith"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.boLeaves()
-	k.wantBilled("the notes", nodetest.Ask(k.ana.House, func(v *desk.View) (all []string) {
+	k.wantBilled("the notes", nodetest.Ask(k.ana.House, func(v *view.View) (all []string) {
 		for id := range v.State.Sealed.All() {
 			note, _ := v.Unseal(id)
 			all = append(all, note)
@@ -140,16 +144,16 @@ func TestDealCountsLikeItsSlip(t *testing.T) {
 	day := (k.ana.See().Today() - 40).String()
 	offer, _ := k.ana.Offers("Lesson")
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	id := k.bo.Does(wish.RequestDeal{Listing: offer.String(), Amount: "2 euro"}).String()
+	id := k.bo.Does(market.RequestDeal{Listing: offer.String(), Amount: "2 euro"}).String()
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.do(wish.AcceptDeal{Deal: id})
-	k.do(wish.DeliverDeal{Deal: id, Day: day})
-	slip := wish.EnterSlips{Slips: []wish.Slip{{Day: day, From: "Bo", To: "Ana", Amount: "2 euro"}}}
+	k.do(market.AcceptDeal{Deal: id})
+	k.do(market.DeliverDeal{Deal: id, Day: day})
+	slip := payments.EnterSlips{Slips: []payments.Slip{{Day: day, From: "Bo", To: "Ana", Amount: "2 euro"}}}
 	k.wantBilled("warnings for the slip", len(askBank(k.ana, api.SlipsPreviewRoute, slip).Warnings), "1")
 	request := k.do(slip)
 	wantSaid(t, askBank(k.bo, api.DealRoute, api.IDRequest{ID: id}).Warnings[0], "slip/for-deal")
-	k.bo.Does(wish.Decline{Payment: request})
-	k.bo.Does(wish.ReceiveDeal{Deal: id})
+	k.bo.Does(payments.Decline{Payment: request})
+	k.bo.Does(market.ReceiveDeal{Deal: id})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.wantBilled("new slips", askBank(k.ana, api.SlipsPreviewRoute, slip).New, "0")
 	r := askBank(k.ana, api.ReportRoute, api.ReportRequest{Unit: "euro", FirstDay: day, LastDay: day})
@@ -158,9 +162,9 @@ func TestDealCountsLikeItsSlip(t *testing.T) {
 
 func TestTwoTreasurersShareASheetThatPaysBoth(t *testing.T) {
 	k := newBilling(t)
-	k.do(wish.Pay{Who: "treasury", Amount: "5 euro"})
+	k.do(payments.Pay{Who: "treasury", Amount: "5 euro"})
 	nodetest.Decide([]string{"budget:anyone,5 euro,Desk"}, k.ana.House, k.bo.House)
-	sheet := wish.EnterSlips{Unit: "euro",
+	sheet := payments.EnterSlips{Unit: "euro",
 		Table: []byte("Date,From,To,Amount\n2024-05-14,treasury,Ana,1\n2024-05-14,treasury,Bo,2\n")}
 	k.wantBilled("Ana's part", askBank(k.ana, api.SlipsPreviewRoute, sheet).Totals[0].Amount, "2.00")
 	k.do(sheet)
@@ -169,8 +173,8 @@ func TestTwoTreasurersShareASheetThatPaysBoth(t *testing.T) {
 
 func TestSheetLeavesOutAnotherHelpersSlip(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Edith"}, Helpers: []string{"Bo"}})
-	plan := askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Unit: "euro",
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Edith"}, Helpers: []string{"Bo"}})
+	plan := askBank(k.ana, api.SlipsPreviewRoute, payments.EnterSlips{Unit: "euro",
 		Table: []byte("Date,From,To,Amount\n2024-05-14,Edith,Bo,1\n2024-05-14,Ana,Bo,2\n")})
 	last := plan.Warnings[len(plan.Warnings)-1].Text
 	k.wantBilled("entered and explained", []any{plan.New, strings.Contains(last, "Ask their helper")}, "[1 true]")
@@ -180,7 +184,7 @@ func TestDecidedGiftIsNoExchange(t *testing.T) {
 	k := newBookkeeping(t)
 	nodetest.Decide([]string{"adjust:Bo,Ana,3 hour,Gift"}, k.ana.House, k.bo.House)
 	nodetest.Decide([]string{"adjust:Bo,Ana,1 hour,Quilt"}, k.ana.House, k.bo.House)
-	k.bo.Does(wish.Accept{Payment: k.do(wish.Pay{Who: "Bo", Amount: "2 hour", Note: "Geschenk"})})
+	k.bo.Does(payments.Accept{Payment: k.do(payments.Pay{Who: "Bo", Amount: "2 hour", Note: "Geschenk"})})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	r := report.Build(k.ana.See().State.Committed, "hour", report.Span{First: 1, Last: 1}).Circulation
 	k.wantBilled("exchanges and hours", []any{r.Exchanges, r.Turnover - r.Collected}, "[1 100]")
@@ -188,14 +192,14 @@ func TestDecidedGiftIsNoExchange(t *testing.T) {
 
 func TestWelcomeGiftIsNoTrade(t *testing.T) {
 	k := newBookkeeping(t)
-	k.do(wish.Pay{Who: "treasury", Amount: "5 hour"})
+	k.do(payments.Pay{Who: "treasury", Amount: "5 hour"})
 	nodetest.Decide([]string{"budget:anyone,5 hour,Welcome"}, k.ana.House, k.bo.House)
 	for traders, note := range []string{"Gift: Welcome", "Welcome desk"} {
 		for _, private := range []bool{false, true} {
-			k.do(wish.EnterSlips{Again: true, PrivateNotes: private,
-				Slips: []wish.Slip{{Day: "2024-05-14", From: "treasury", To: "Bo", Amount: "1 hour", Note: note}}})
+			k.do(payments.EnterSlips{Again: true, PrivateNotes: private,
+				Slips: []payments.Slip{{Day: "2024-05-14", From: "treasury", To: "Bo", Amount: "1 hour", Note: note}}})
 		}
-		k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-15", From: "treasury", To: "Bo", Amount: "0.1 hour", Note: "Gift：Tea"}}, Again: true})
+		k.do(payments.EnterSlips{Slips: []payments.Slip{{Day: "2024-05-15", From: "treasury", To: "Bo", Amount: "0.1 hour", Note: "Gift：Tea"}}, Again: true})
 		all := report.Traders(k.ana.See().State.Committed, "hour", report.Days{Until: math.MaxInt64, Zone: time.UTC})
 		k.wantBilled(note, len(slices.DeleteFunc(all, func(x report.Trader) bool { return !x.Traded })), fmt.Sprint(traders))
 	}
@@ -203,10 +207,10 @@ func TestWelcomeGiftIsNoTrade(t *testing.T) {
 
 func TestUndoneSlipIsEnteredAgainWithAnotherNote(t *testing.T) {
 	k := newBookkeeping(t)
-	sheet := func(note string) wish.EnterSlips {
-		return wish.EnterSlips{Table: []byte("Date,From,To,Amount,Note\n2024-05-14,Bo,Ana,1," + note)}
+	sheet := func(note string) payments.EnterSlips {
+		return payments.EnterSlips{Table: []byte("Date,From,To,Amount,Note\n2024-05-14,Bo,Ana,1," + note)}
 	}
-	k.bo.Does(wish.Decline{Payment: k.do(sheet("Hedge"))})
+	k.bo.Does(payments.Decline{Payment: k.do(sheet("Hedge"))})
 	k.wantBilled("unchanged", askBank(k.bo, api.SlipsPreviewRoute, sheet("Hedge")).New, "0")
 	k.wantBilled("with a remark", askBank(k.bo, api.SlipsPreviewRoute, sheet("Hedge: wrong")).New, "0")
 	k.wantBilled("corrected", askBank(k.bo, api.SlipsPreviewRoute, sheet("Gift")).New, "1")
@@ -217,21 +221,21 @@ func TestLaterDuesLeaveCreditForAnEarlierSlip(t *testing.T) {
 	k.startDues()
 	nodetest.Decide([]string{"credit-limit:Ana,10 euro"}, k.ana.House, k.bo.House)
 	k.chargeDues()
-	slip := func(amount string) wish.Command {
+	slip := func(amount string) command.Command {
 		day := k.ana.See().Today().String()[:8] + "01"
-		return wish.EnterSlips{Slips: []wish.Slip{{Day: day, From: "Ana", To: "Bo", Amount: amount}}}
+		return payments.EnterSlips{Slips: []payments.Slip{{Day: day, From: "Ana", To: "Bo", Amount: amount}}}
 	}
-	k.ana.Refuses(wish.Pay{Who: "Bo", Amount: "1 euro"}, "ledger/short")
-	k.bo.Does(wish.Accept{Payment: k.do(slip("6 euro"))})
+	k.ana.Refuses(payments.Pay{Who: "Bo", Amount: "1 euro"}, "ledger/short")
+	k.bo.Does(payments.Accept{Payment: k.do(slip("6 euro"))})
 	request := k.bo.Does(slip("4 euro"))
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.do(wish.Accept{Payment: request.String()})
+	k.do(payments.Accept{Payment: request.String()})
 	k.ana.Refuses(slip("0.01 euro"), "import/row")
 }
 
 func TestSheetOfSlipsNamesUnreadText(t *testing.T) {
 	k := newBookkeeping(t)
-	plan := askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Unit: "euro",
+	plan := askBank(k.ana, api.SlipsPreviewRoute, payments.EnterSlips{Unit: "euro",
 		Table: []byte("Date,From,To,Amount,Chore\n2024-05-14,Ana,Bo,2,Gift\n")})
 	wantSaid(t, plan.Warnings[0], "table/unread-text")
 }
@@ -239,24 +243,24 @@ func TestSheetOfSlipsNamesUnreadText(t *testing.T) {
 func TestSheetLeavesOutASlipThatNeedsAnotherAccepted(t *testing.T) {
 	k := newBookkeeping(t)
 	nodetest.Decide([]string{"credit-limit:Ana,1 euro"}, k.ana.House, k.bo.House)
-	sheet := wish.EnterSlips{Unit: "euro", Table: []byte("Date,From,To,Amount\n2024-05-14,Bo,Ana,5\n2024-05-15,Ana,Bo,4\n")}
-	k.bo.Does(wish.Accept{Payment: k.do(sheet)})
+	sheet := payments.EnterSlips{Unit: "euro", Table: []byte("Date,From,To,Amount\n2024-05-14,Bo,Ana,5\n2024-05-15,Ana,Bo,4\n")}
+	k.bo.Does(payments.Accept{Payment: k.do(sheet)})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.wantBilled("the rest", askBank(k.ana, api.SlipsPreviewRoute, sheet).Totals[0].Amount, "4.00")
 }
 
 func TestSlipTakesANameAsListsWriteIt(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Käthe Groß"}, Helpers: []string{"Bo"}})
-	slip := wish.Slip{Day: "2024-05-14", From: "Ana", To: "Gross, Kaethe", Amount: "1 euro"}
-	wantSaid(t, askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Slips: []wish.Slip{slip}}).Warnings[0], "slip/respelled")
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Käthe Groß"}, Helpers: []string{"Bo"}})
+	slip := payments.Slip{Day: "2024-05-14", From: "Ana", To: "Gross, Kaethe", Amount: "1 euro"}
+	wantSaid(t, askBank(k.ana, api.SlipsPreviewRoute, payments.EnterSlips{Slips: []payments.Slip{slip}}).Warnings[0], "slip/respelled")
 }
 
 func TestSheetWarnsOfAChangedPayer(t *testing.T) {
 	k := newBookkeeping(t)
-	sheet := func(payer string) wish.EnterSlips {
+	sheet := func(payer string) payments.EnterSlips {
 		rows := "Date,From,To,Amount\n2024-05-15," + payer + ",treasury,4\n"
-		return wish.EnterSlips{Unit: "euro", Table: []byte(rows)}
+		return payments.EnterSlips{Unit: "euro", Table: []byte(rows)}
 	}
 	k.do(sheet("Ana"))
 	warned := false
@@ -272,9 +276,9 @@ func TestSheetWarnsOfAChangedPayer(t *testing.T) {
 
 func TestSheetDoubtsOnlyItsNewRows(t *testing.T) {
 	k := newBookkeeping(t)
-	k.pass(wish.ProposeWithoutDevice{Names: []string{"Käthe Groß"}, Helpers: []string{"Bo"}})
-	k.do(wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Ana", To: "GROSS Käthe", Amount: "１:30:00"}}})
-	again := wish.EnterSlips{Table: []byte("Date,From,To,Hours\n2024-05-14,Ana,Käthe Groß,1.5\n")}
+	k.pass(people.ProposeWithoutDevice{Names: []string{"Käthe Groß"}, Helpers: []string{"Bo"}})
+	k.do(payments.EnterSlips{Slips: []payments.Slip{{Day: "2024-05-14", From: "Ana", To: "GROSS Käthe", Amount: "１:30:00"}}})
+	again := payments.EnterSlips{Table: []byte("Date,From,To,Hours\n2024-05-14,Ana,Käthe Groß,1.5\n")}
 	wantSaid(t, askBank(k.ana, api.SlipsPreviewRoute, again).Warnings[0], "slip/skipped")
 }
 
@@ -287,8 +291,8 @@ func TestCorrectionIsListedOnItsDay(t *testing.T) {
 func TestSlipThatSoundsLikeAGiftIsQuestioned(t *testing.T) {
 	k := newBookkeeping(t)
 	for note, want := range map[string]string{"Gift: birthday": "0", "Gift - birthday": "1", "Lift": "0"} {
-		slip := wish.Slip{Day: k.ana.See().Today().String(), From: "Ana", To: "Bo", Amount: "1", Note: note}
-		k.wantBilled(note, len(askBank(k.ana, api.SlipsPreviewRoute, wish.EnterSlips{Slips: []wish.Slip{slip}}).Warnings), want)
+		slip := payments.Slip{Day: k.ana.See().Today().String(), From: "Ana", To: "Bo", Amount: "1", Note: note}
+		k.wantBilled(note, len(askBank(k.ana, api.SlipsPreviewRoute, payments.EnterSlips{Slips: []payments.Slip{slip}}).Warnings), want)
 	}
 }
 
@@ -296,15 +300,15 @@ func TestSlipNamesTheTreasuryInAnyLanguage(t *testing.T) {
 	k := newBookkeeping(t)
 	people := k.ana.See().State.People
 	for _, name := range []string{"la caja", "Kasse", people.Name} {
-		cmd := wish.EnterSlips{Slips: []wish.Slip{{Day: "2024-05-14", From: "Ana", To: name, Amount: "1"}}}
+		cmd := payments.EnterSlips{Slips: []payments.Slip{{Day: "2024-05-14", From: "Ana", To: name, Amount: "1"}}}
 		k.wantBilled(name, askBank(k.ana, api.SlipsPreviewRoute, cmd).Slips[0].To.ID == people.Coop, "true")
 	}
 }
 
 func TestPaymentShowsTheDayOfALateAcceptance(t *testing.T) {
 	k := newBookkeeping(t)
-	id := k.do(wish.Pay{Who: "Bo", Amount: "1"})
+	id := k.do(payments.Pay{Who: "Bo", Amount: "1"})
 	k.bo.Sleep(72 * time.Hour)
-	k.bo.Does(wish.Accept{Payment: id})
+	k.bo.Does(payments.Accept{Payment: id})
 	k.wantBilled("it counts on", askBank(k.bo, api.PaymentRoute, api.IDRequest{ID: id}).Counts, k.bo.Now().UTC().Format(time.DateOnly))
 }

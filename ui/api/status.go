@@ -7,8 +7,12 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
-	"coop/ui/api/internal/facts"
+	"coop/node/service"
+	"coop/node/service/computer"
+	"coop/node/service/peers"
+	"coop/node/service/people"
+	"coop/node/service/tellers"
+	"coop/node/view"
 )
 
 type (
@@ -160,21 +164,23 @@ func (s Status) FirstSteps() *Checklist {
 	if s.Checklist == nil {
 		return nil
 	}
-	steps := slices.DeleteFunc(slices.Clone(s.Checklist.Steps), func(s Step) bool { return s.Name == desk.StepTellers })
-	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done && s.Name != desk.StepBoard }) {
+	steps := slices.DeleteFunc(slices.Clone(s.Checklist.Steps), func(s Step) bool {
+		return s.Name == service.StepTellers
+	})
+	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done && s.Name != service.StepBoard }) {
 		return nil
 	}
 	return &Checklist{Steps: steps, Dismiss: s.Checklist.Dismiss}
 }
 
 // TasksOf returns the tasks of one kind.
-func (s Status) TasksOf(kind desk.TaskKind) []Task {
+func (s Status) TasksOf(kind view.TaskKind) []Task {
 	return slices.DeleteFunc(slices.Clone(s.Tasks), func(t Task) bool { return t.Kind != string(kind) })
 }
 
 // JoinRequests returns the join and recovery requests that the user is asked to answer.
 func (s Status) JoinRequests() []Newcomer {
-	return convertAll(s.TasksOf(desk.TaskAdmit), func(t Task) Newcomer { return *t.Newcomer })
+	return convertAll(s.TasksOf(people.TaskAdmit), func(t Task) Newcomer { return *t.Newcomer })
 }
 
 // getStatus works in every state of the node, including before it is admitted.
@@ -231,10 +237,10 @@ func (pr *Presenter) fillStatus(out *Status, q StatusRequest) {
 		out.Gone, out.More.Gone = convertFirst(pr.debtsOfFormerMembers(), func(d Debt) Debt { return d })
 	})
 	pr.Section(func() {
-		troubles, of := pr.Troubles()
+		troubles, of := computer.Troubles(pr.View)
 		out.Trouble, out.Costly, out.Attention = of, countCostly(troubles), of-countHarmless(troubles)
 	})
-	pr.Section(func() { _, out.Notifications = pr.View.Notifications() })
+	pr.Section(func() { _, out.Notifications = service.Notifications(pr.View) })
 	if q.Full {
 		digest := s.Digest()
 		out.Full = &Full{nonNil(s.Heads), hex.EncodeToString(digest[:]), pr.tellers(), pr.problems()}
@@ -246,19 +252,19 @@ func (pr *Presenter) fillSync(out *Status) {
 	if s := pr.State; len(s.Pending) > 0 {
 		out.Waiting = pr.pendingReason(s.Pending[0])
 	}
-	out.ByFile, out.Arrived, out.Handover = pr.ByFile, pr.arrived(), pr.localize(pr.HandoverBlocked())
-	out.Solitary = pr.Solitary() && !slices.ContainsFunc(pr.Own().Me.Devices, func(key record.Key) bool {
+	out.ByFile, out.Arrived, out.Handover = pr.ByFile, pr.arrived(), pr.localize(tellers.HandoverBlocked(pr.View))
+	out.Solitary = peers.Solitary(pr.View) && !slices.ContainsFunc(pr.Own().Me.Devices, func(key record.Key) bool {
 		return key != pr.Device && pr.State.People.Stands(key)
 	})
-	out.Advice, out.Stuck, out.OutOfReach = pr.localize(pr.Advice()), pr.localize(pr.Stuck()),
-		pr.localize(pr.OutOfReach())
-	out.ForcedChanges, out.Heard = pr.tellerReplacements(), pr.localize(pr.HeardOf())
+	out.Advice, out.Stuck, out.OutOfReach = pr.localize(tellers.Advice(pr.View)), pr.localize(tellers.Stuck(pr.View)),
+		pr.localize(peers.OutOfReach(pr.View))
+	out.ForcedChanges, out.Heard = pr.tellerReplacements(), pr.localize(peers.HeardOf(pr.View))
 	out.Trip = pr.nextTrip()
-	out.HostAway = pr.localize(facts.HostAway(pr.View))
-	kept := pr.View.Kept()
-	out.Kept, out.Backup = len(kept), pr.localize(pr.BackupDue(kept))
-	out.Undelivered = len(pr.View.Undelivered())
-	if apart := pr.Apart(); !apart.IsZero() {
+	out.HostAway = pr.localize(computer.HostAway(pr.View))
+	kept := peers.Kept(pr.View)
+	out.Kept, out.Backup = len(kept), pr.localize(computer.BackupDue(pr.View, kept))
+	out.Undelivered = len(peers.Undelivered(pr.View))
+	if apart := peers.Apart(pr.View); !apart.IsZero() {
 		out.Alone = timeOf(apart.UnixMilli())
 	}
 }

@@ -14,8 +14,8 @@ import (
 	"coop/crdt/coop"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/successor"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -121,7 +121,7 @@ func TestEverySubjectIsCovered(t *testing.T) {
 	tier.Race(t)
 	ana := coopWithEverything(t)
 	client := Direct(New(ana.Node, words.English, Process{}))
-	evidence := nodetest.Ask(ana, func(v *desk.View) []byte { return v.Coop.Evidence(aboutLedger) })
+	evidence := nodetest.Ask(ana, func(v *view.View) []byte { return v.Coop.Evidence(aboutLedger) })
 	past, err := (&Server{plainSpeaker: words.Speaker{Language: words.English}}).readImportedHistory(evidence)
 	if err != nil {
 		t.Fatal(err)

@@ -5,8 +5,10 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/node/command"
 	"coop/node/format/charset"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/years"
 )
 
 // TableQuestion is a doubt about a table, with the answers that settle it.
@@ -93,13 +95,13 @@ func argument[T any](s Localized, i int) (zero T) {
 }
 
 // tableWarnings returns what was guessed about the table of a command, and what is doubtful about an opening sheet.
-func (pr *Presenter) tableWarnings(cmd wish.Command) []*Localized {
+func (pr *Presenter) tableWarnings(cmd command.Command) []*Localized {
 	var all []*reason.Reason
 	switch cmd := cmd.(type) {
-	case wish.ProposeOpening:
+	case years.ProposeOpening:
 		cmd, all, _ = cmd.ReadTable(pr.View) // the command has succeeded
-		if b, err := cmd.Body(wish.NewAuthor(pr.View)); err == nil {
-			all = append(all, wish.OpeningWarnings(pr.View, b)...)
+		if b, err := cmd.Body(service.NewAuthor(pr.View)); err == nil {
+			all = append(all, service.OpeningWarnings(pr.View, b)...)
 		}
 	case interface{ TableWarnings() []*reason.Reason }:
 		all = cmd.TableWarnings()

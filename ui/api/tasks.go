@@ -6,8 +6,10 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 type (
@@ -55,7 +57,7 @@ type (
 func (pr *Presenter) fillTasks(out *Status) {
 	pr.inTasks = true
 	defer func() { pr.inTasks = false }()
-	for _, list := range pr.Tasks() {
+	for _, list := range service.Tasks(pr.View) {
 		more := list.Hidden
 		for i, t := range list.Tasks {
 			if i >= maxPerKind && t.Carried == nil { // a crowd at this node must not hide forwarded requests
@@ -70,7 +72,7 @@ func (pr *Presenter) fillTasks(out *Status) {
 	}
 }
 
-func (pr *Presenter) task(kind desk.TaskKind, t desk.Task) Task {
+func (pr *Presenter) task(kind view.TaskKind, t view.Task) Task {
 	out := Task{Kind: string(kind), Dismiss: idOf(t.Dismiss), About: pr.item(t.About)}
 	out.What = pr.localizePending(t.What, pr.TaskPending(t))
 	if t.Proposal != nil {
@@ -102,7 +104,7 @@ func (pr *Presenter) task(kind desk.TaskKind, t desk.Task) Task {
 		out.Amounts = append(out.Amounts, pr.amountOf(a.N, a.Unit))
 	}
 	for _, r := range pr.Requests {
-		if kind == desk.TaskRequest && r.ID == t.About {
+		if kind == sales.TaskRequest && r.ID == t.About {
 			out.Customer = r.Customer.Name
 		}
 	}
@@ -111,7 +113,7 @@ func (pr *Presenter) task(kind desk.TaskKind, t desk.Task) Task {
 
 // TaskGroup holds the tasks of one kind in a [Status].
 type TaskGroup struct {
-	Kind  desk.TaskKind
+	Kind  view.TaskKind
 	Tasks []Task
 	More  int // number of further tasks of this kind that the status leaves out
 }
@@ -119,7 +121,7 @@ type TaskGroup struct {
 // TaskGroups returns the tasks by kind, in display order.
 func (s Status) TaskGroups() (groups []TaskGroup) {
 	for _, t := range s.Tasks {
-		if kind := desk.TaskKind(t.Kind); len(groups) == 0 || groups[len(groups)-1].Kind != kind {
+		if kind := view.TaskKind(t.Kind); len(groups) == 0 || groups[len(groups)-1].Kind != kind {
 			groups = append(groups, TaskGroup{Kind: kind, More: s.MoreTasks[t.Kind]})
 		}
 		last := &groups[len(groups)-1]
@@ -139,15 +141,15 @@ func (s Status) TaskCount() int {
 
 // MembersProposal returns the command that proposes guests as members, with an automatic title. Each guest is given
 // by name or ID.
-func (pr *Presenter) MembersProposal(guests []string) (wish.OpenProposal, error) {
-	cmd := wish.OpenProposal{Effects: []string{proposal.EffectMembers + ":" + strings.Join(guests, ",")}}
-	terms, err := cmd.Terms(wish.NewAuthor(pr.View))
+func (pr *Presenter) MembersProposal(guests []string) (decide.OpenProposal, error) {
+	cmd := decide.OpenProposal{Effects: []string{proposal.EffectMembers + ":" + strings.Join(guests, ",")}}
+	terms, err := cmd.Terms(service.NewAuthor(pr.View))
 	cmd.Title = pr.AutomaticTitle(terms.Effects)
 	return cmd, err
 }
 
 func (pr *Presenter) checklist() *Checklist {
-	list := pr.View.ChecklistOf()
+	list := service.ChecklistOf(pr.View)
 	if len(list.Steps) == 0 {
 		return nil
 	}

@@ -9,21 +9,27 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/books"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
 
 // tasksOf returns the user's tasks of one kind.
-func tasksOf(t *testing.T, s *handlerEntry, kind desk.TaskKind) []api.Task {
+func tasksOf(t *testing.T, s *handlerEntry, kind view.TaskKind) []api.Task {
 	t.Helper()
 	all := ask(t, s, api.StatusRoute, api.StatusRequest{}).Tasks
 	return slices.DeleteFunc(all, func(task api.Task) bool { return task.Kind != string(kind) })
 }
 
 // wantTasks checks the sentences of the user's tasks of one kind, and returns the tasks.
-func wantTasks(t *testing.T, s *handlerEntry, kind desk.TaskKind, want ...string) []api.Task {
+func wantTasks(t *testing.T, s *handlerEntry, kind view.TaskKind, want ...string) []api.Task {
 	t.Helper()
 	tasks := tasksOf(t, s, kind)
 	var got []string
@@ -44,12 +50,12 @@ func dismiss(t *testing.T, s *handlerEntry, task api.Task) {
 func TestTasksAreLimitedByKind(t *testing.T) {
 	ana, bo := startPair(t)
 	for i := range 12 {
-		ana.do(t, wish.OpenProposal{Title: fmt.Sprint("Poll ", i)})
+		ana.do(t, decide.OpenProposal{Title: fmt.Sprint("Poll ", i)})
 	}
-	ana.do(t, wish.Request{Who: "Bo", Amount: "2"})
+	ana.do(t, payments.Request{Who: "Bo", Amount: "2"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	s := ask(t, bo, api.StatusRoute, api.StatusRequest{})
-	groups, votes := s.TaskGroups(), s.TasksOf(desk.TaskVote)
+	groups, votes := s.TaskGroups(), s.TasksOf(decide.TaskVote)
 	if len(groups) != 2 || len(votes) != 10 || s.MoreTasks["vote"] != 2 || groups[0].More != 2 || s.TaskCount() != 13 {
 		t.Fatalf("got the groups %+v, %d to vote on and %+v more", groups, len(votes), s.MoreTasks)
 	}
@@ -58,7 +64,7 @@ func TestTasksAreLimitedByKind(t *testing.T) {
 			t.Errorf("task %d is %+v, want an undismissible vote", i, task)
 		}
 	}
-	if task := wantTasks(t, bo, desk.TaskConfirm, "Ana requested 2.00")[0]; task.Payment.Amount != "2.00" {
+	if task := wantTasks(t, bo, payments.TaskConfirm, "Ana requested 2.00")[0]; task.Payment.Amount != "2.00" {
 		t.Errorf("got the payment %+v", task.Payment)
 	}
 	for _, key := range []string{"", "aaaa", votes[0].Proposal.ID.String()} {
@@ -74,14 +80,14 @@ func TestTasksAreLimitedByKind(t *testing.T) {
 func TestTreasurerAndLeaverSeeFinalBalance(t *testing.T) {
 	_, founder, others := nodetest.Willow(t, true, "Bo", "Chi")
 	ana, bo, chi := serve(t, founder), serve(t, others[0]), serve(t, others[1])
-	chi.do(t, wish.Pay{Who: "treasury", Amount: "34.40", Unit: "euro"})
+	chi.do(t, payments.Pay{Who: "treasury", Amount: "34.40", Unit: "euro"})
 	nodetest.AwaitSame(ana.House, bo.House, chi.House)
-	chi.do(t, wish.Leave{Coop: ana.See().State.People.Name})
+	chi.do(t, people.Leave{Coop: ana.See().State.People.Name})
 	for _, s := range []*handlerEntry{ana, bo} {
-		s.Await("Chi has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 2 })
+		s.Await("Chi has left", func(v *view.View) bool { return len(v.State.People.Voters()) == 2 })
 	}
-	wantTasks(t, bo, desk.TaskFinalBalance)
-	task := wantTasks(t, ana, desk.TaskFinalBalance, "Chi is no longer in the co-op and still owes 34.40")[0]
+	wantTasks(t, bo, books.TaskFinalBalance)
+	task := wantTasks(t, ana, books.TaskFinalBalance, "Chi is no longer in the co-op and still owes 34.40")[0]
 	if task.Amounts[0] != (api.Amount{Amount: "-34.40", Unit: "euro"}) {
 		t.Errorf("got the amounts %v", task.Amounts)
 	}
@@ -93,7 +99,7 @@ func TestTreasurerAndLeaverSeeFinalBalance(t *testing.T) {
 		t.Errorf("Chi's statement is %+v", got)
 	}
 	dismiss(t, ana, task)
-	wantTasks(t, ana, desk.TaskFinalBalance)
+	wantTasks(t, ana, books.TaskFinalBalance)
 }
 
 // TestTreasurerIsAskedForDuePayments checks that a treasurer is asked for each payment when it is due, and that
@@ -101,13 +107,13 @@ func TestTreasurerAndLeaverSeeFinalBalance(t *testing.T) {
 func TestTreasurerIsAskedForDuePayments(t *testing.T) {
 	ana, bo := startPair(t)
 	nodetest.Decide([]string{"budget:Bo,8 euro,Rent,2,30", "budget:Bo,3 euro,Paint,0,0"}, ana.House, bo.House)
-	wantTasks(t, bo, desk.TaskPayExpense)
+	wantTasks(t, bo, books.TaskPayExpense)
 	const paint, rent = `pay 3.00 euro to Bo for the approved expense "Paint"`, `pay 4.00 euro to Bo`
-	for _, task := range wantTasks(t, ana, desk.TaskPayExpense, rent, paint) {
+	for _, task := range wantTasks(t, ana, books.TaskPayExpense, rent, paint) {
 		b := task.Budget
-		ana.do(t, wish.PayInstalment{Proposal: b.Proposal.String(), Line: b.Line, Overdraw: true})
+		ana.do(t, payments.PayInstalment{Proposal: b.Proposal.String(), Line: b.Line, Overdraw: true})
 	}
-	wantTasks(t, ana, desk.TaskPayExpense)
+	wantTasks(t, ana, books.TaskPayExpense)
 	rows := ask(t, ana, api.StatementRoute, api.StatementRequest{Who: "treasury", Unit: "euro"}).Movements
 	if len(rows) != 2 || rows[0].Purpose != "Rent" || rows[1].Purpose != "Paint" {
 		t.Fatalf("the treasury's rows are %+v", rows)
@@ -116,7 +122,7 @@ func TestTreasurerIsAskedForDuePayments(t *testing.T) {
 		t.Errorf("got the payment %+v", p)
 	}
 	ana.Sleep(31 * 24 * time.Hour)
-	wantTasks(t, ana, desk.TaskPayExpense, rent)
+	wantTasks(t, ana, books.TaskPayExpense, rent)
 }
 
 // checklistOf writes the user's checklist with + after each step that is done and - after each that is blocked.
@@ -149,17 +155,17 @@ func TestChecklistLeadsToProposingGuests(t *testing.T) {
 	ana, bo, chi := serve(t, founder), serve(t, others[0]), serve(t, others[1])
 	wantSteps(ana, "invite+ members tellers- phrase post")
 	wantSteps(bo, "phrase post")
-	wantTasks(t, bo, desk.TaskProposeMembers)
-	guests := wantTasks(t, ana, desk.TaskProposeMembers, "propose membership for ")[0].People
-	id := ana.do(t, viewIn(ana, words.Window, func(pr *api.Presenter) wish.OpenProposal {
+	wantTasks(t, bo, people.TaskProposeMembers)
+	guests := wantTasks(t, ana, people.TaskProposeMembers, "propose membership for ")[0].People
+	id := ana.do(t, viewIn(ana, words.Window, func(pr *api.Presenter) decide.OpenProposal {
 		cmd, err := pr.MembersProposal([]string{guests[0].ID.String(), guests[1].ID.String()})
 		if err != nil {
 			t.Error(err)
 		}
 		return cmd
 	}))
-	wantTasks(t, ana, desk.TaskProposeMembers)
-	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
+	wantTasks(t, ana, people.TaskProposeMembers)
+	ana.do(t, decide.Vote{Proposal: id, Option: "yes"})
 	nodetest.AwaitSame(ana.House, bo.House, chi.House)
 	wantSteps(ana, "invite+ members+ tellers phrase post")
 
@@ -177,7 +183,7 @@ func TestChecklistLeadsToProposingGuests(t *testing.T) {
 // kept.
 func TestRestoredComputerAsksAboutOldOne(t *testing.T) {
 	street, founder, others := nodetest.Willow(t, true, "Bo")
-	wantTasks(t, serve(t, others[0]), desk.TaskRemoveDevice)
+	wantTasks(t, serve(t, others[0]), peers.TaskRemoveDevice)
 	backup, phrase := others[0].Backup(), others[0].Phrase()
 	others[0].Close()
 	const question = "your laptop can still act in your name"
@@ -186,21 +192,21 @@ func TestRestoredComputerAsksAboutOldOne(t *testing.T) {
 	street.Meet(founder, keeper)
 	keeper.Await("joined", nodetest.Joined)
 	s := serve(t, keeper)
-	dismiss(t, s, wantTasks(t, s, desk.TaskRemoveDevice, question)[0])
+	dismiss(t, s, wantTasks(t, s, peers.TaskRemoveDevice, question)[0])
 	keeper.Close()
 	keeper.Reopen()
-	wantTasks(t, serve(t, keeper), desk.TaskRemoveDevice)
+	wantTasks(t, serve(t, keeper), peers.TaskRemoveDevice)
 
 	remover := nodetest.Restore(t, street, backup, phrase, "tablet")
 	remover.Await("joined", nodetest.Joined)
 	s = serve(t, remover)
-	s.do(t, wish.RevokeDevice{Device: wantTasks(t, s, desk.TaskRemoveDevice, question)[0].Device.Key.String()})
-	wantTasks(t, s, desk.TaskRemoveDevice)
+	s.do(t, computer.RevokeDevice{Device: wantTasks(t, s, peers.TaskRemoveDevice, question)[0].Device.Key.String()})
+	wantTasks(t, s, peers.TaskRemoveDevice)
 }
 
 // viewIn returns the result of f for a reader of a language.
 func viewIn[T any](s *handlerEntry, language *words.Language, f func(*api.Presenter) T) T {
-	return nodetest.Ask(s.House, func(v *desk.View) T { return f(api.NewPresenter(v, words.Speaker{Language: language})) })
+	return nodetest.Ask(s.House, func(v *view.View) T { return f(api.NewPresenter(v, words.Speaker{Language: language})) })
 }
 
 // TestOnlyAutomaticTitlesAreTranslated checks that automatic titles follow the reader's language and that typed titles
@@ -224,7 +230,7 @@ func TestOnlyAutomaticTitlesAreTranslated(t *testing.T) {
 		"Make Chi a member": {"Make Chi a member", "Make Chi a member"},
 		"Welcome, Bo":       {"Welcome, Bo", "Welcome, Bo"},
 	} {
-		id := ana.do(t, wish.OpenProposal{Title: signed, Effects: []string{"members:Bo"}})
+		id := ana.do(t, decide.OpenProposal{Title: signed, Effects: []string{"members:Bo"}})
 		for i, language := range []*words.Language{english, german} {
 			got := viewIn(ana, language, func(pr *api.Presenter) string {
 				p, _ := api.ProposalRoute.Answer(pr, api.IDRequest{ID: id})
@@ -252,17 +258,17 @@ func TestPreviewReportsRepeatedPayment(t *testing.T) {
 	}
 	same := api.PreviewRequest{Who: "Bo", Amount: "4"}
 	preview(same, "-4.00", "")
-	ana.do(t, wish.Cancel{Payment: ana.do(t, wish.Pay{Who: "Bo", Amount: "4"})})
+	ana.do(t, payments.Cancel{Payment: ana.do(t, payments.Pay{Who: "Bo", Amount: "4"})})
 	preview(same, "-4.00", "")
-	paid := ana.do(t, wish.Pay{Who: "Bo", Amount: "4"})
+	paid := ana.do(t, payments.Pay{Who: "Bo", Amount: "4"})
 	preview(same, "-8.00", paid)
 	preview(api.PreviewRequest{Who: "Bo", Amount: "5"}, "-9.00", "")
 	preview(api.PreviewRequest{Who: "Bo", Amount: "4", Unit: "euro"}, "-4.00", "")
 	request := api.PreviewRequest{Who: "Bo", Amount: "4", Asked: true}
 	preview(request, "0.00", "")
-	asked := ana.do(t, wish.Request{Who: "Bo", Amount: "4"})
+	asked := ana.do(t, payments.Request{Who: "Bo", Amount: "4"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	bo.do(t, wish.Accept{Payment: paid})
+	bo.do(t, payments.Accept{Payment: paid})
 	nodetest.AwaitSame(ana.House, bo.House)
 	preview(same, "-8.00", paid)
 	ana.Sleep(25 * time.Hour)
@@ -276,7 +282,7 @@ func TestOnlyMatchingOpenProposalIsDuplicate(t *testing.T) {
 	ana, _ := startPair(t)
 	found := func(title string, effects ...string) string {
 		return viewIn(ana, words.English, func(pr *api.Presenter) string {
-			opening, err := pr.Opening(wish.OpenProposal{Title: title, Effects: effects})
+			opening, err := pr.Opening(decide.OpenProposal{Title: title, Effects: effects})
 			if err != nil {
 				t.Error(err)
 			}
@@ -286,13 +292,13 @@ func TestOnlyMatchingOpenProposalIsDuplicate(t *testing.T) {
 			return ""
 		})
 	}
-	poll := ana.do(t, wish.OpenProposal{Title: "Picnic"})
-	office := ana.do(t, wish.OpenProposal{Title: "Books", Effects: []string{"office:Bo,treasurer"}})
+	poll := ana.do(t, decide.OpenProposal{Title: "Picnic"})
+	office := ana.do(t, decide.OpenProposal{Title: "Books", Effects: []string{"office:Bo,treasurer"}})
 	got := []string{found("picnic"), found("Books"), found("Other", "office:Bo,treasurer"), found("", "office:Bo,sponsor")}
 	if want := []string{poll, "", office, ""}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	ana.do(t, wish.WithdrawProposal{Proposal: poll})
+	ana.do(t, decide.WithdrawProposal{Proposal: poll})
 	if id := found("Picnic"); id != "" {
 		t.Errorf("a withdrawn proposal is a duplicate: %s", id)
 	}
@@ -306,17 +312,17 @@ func TestTellerIsPingedBeforeOfflineLimit(t *testing.T) {
 	bo, chi := others[0], serve(t, others[1])
 	chi.Sleep(3 * time.Minute)
 	street.Part(chi.House)
-	large := wish.Pay{Who: "Bo", Amount: "20"}
+	large := payments.Pay{Who: "Bo", Amount: "20"}
 	records := chi.See().State.Records
 	chi.Refuses(large, "payment/offline")
 	if now := chi.See().State.Records; now != records {
 		t.Errorf("a node without peers wrote %d records", now-records)
 	}
 	street.Meet(bo, chi.House)
-	chi.Await("Bo is connected", func(v *desk.View) bool { return v.Connected(bo.See().Device) })
-	bo.Await("Chi is connected", func(v *desk.View) bool { return v.Connected(chi.See().Device) })
+	chi.Await("Bo is connected", func(v *view.View) bool { return peers.Connected(v, bo.See().Device) })
+	bo.Await("Chi is connected", func(v *view.View) bool { return peers.Connected(v, chi.See().Device) })
 	nodetest.AwaitSame(ana, bo, chi.House)
-	if nodetest.Ask(chi.House, (*desk.View).Reachable) {
+	if nodetest.Ask(chi.House, peers.Reachable) {
 		t.Fatal("the teller counts as reachable before the ping")
 	}
 	ctx := api.WithOnce(t.Context(), "one key")
@@ -334,13 +340,13 @@ func TestTellerIsPingedBeforeOfflineLimit(t *testing.T) {
 func TestLargeImportKeepsOlderNotifications(t *testing.T) {
 	tier.Long(t)
 	ana, bo := startPair(t)
-	ana.do(t, wish.Pay{Who: "Bo", Amount: "1"})
+	ana.do(t, payments.Pay{Who: "Bo", Amount: "1"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	rows := make([]wish.Listing, 2100)
+	rows := make([]market.Listing, 2100)
 	for i := range rows {
-		rows[i] = wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Rice ", i))}
+		rows[i] = market.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Rice ", i))}
 	}
-	bo.Does(wish.BringListings{Listings: rows})
+	bo.Does(market.BringListings{Listings: rows})
 	notifications := ask(t, bo, api.NotificationsRoute, none).Notifications
 	if !slices.ContainsFunc(notifications, func(n api.Notification) bool { return n.What.Code == "news/pays" }) {
 		t.Errorf("the payment is missing from %+v", notifications)

@@ -12,10 +12,11 @@ import (
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/year"
 	"coop/internal/parse"
-	"coop/node/desk"
 	"coop/node/report"
-	"coop/node/wish"
-	"coop/ui/api/internal/facts"
+	"coop/node/service/banking"
+	"coop/node/service/billing"
+	"coop/node/service/debts"
+	"coop/node/service/tax"
 )
 
 type (
@@ -48,8 +49,8 @@ type (
 		Items     []TaxItem     `json:"items"`
 		Warnings  []*Localized  `json:"warnings,omitempty"`
 		// the entries that would move the tax of orders and the shop out of income and spending
-		Moves   []wish.AddBookEntry `json:"moves,omitempty"`
-		Unrated []UnratedIncome     `json:"unrated,omitempty"` // the income that sales leaves out
+		Moves   []banking.AddBookEntry `json:"moves,omitempty"`
+		Unrated []UnratedIncome        `json:"unrated,omitempty"` // the income that sales leaves out
 		// what those entries would take from the surplus
 		Unbooked string `json:"unbooked,omitempty"`
 		// the sales and purchases that have no tax rate; its sales add up to unrated
@@ -74,8 +75,8 @@ type (
 
 	// RateOffer is the entry that would take the tax at one rate out of an [UnratedIncome].
 	RateOffer struct {
-		Rate  string            `json:"rate"` // a percentage
-		Entry wish.AddBookEntry `json:"entry"`
+		Rate  string               `json:"rate"` // a percentage
+		Entry banking.AddBookEntry `json:"entry"`
 	}
 
 	// TaxItem is the contribution of one invoice or entry to the tax at one rate.
@@ -102,14 +103,14 @@ func taxedAmounts(pr *Presenter, taxes []invoice.Taxed, unit string) []TaxedAmou
 
 // complete fills in the defaults of q, and returns its days.
 func (q *TaxReportRequest) complete(pr *Presenter) (first, last bank.Day, err error) {
-	quarter := year.MonthOf(pr.UsualBillingDay()) / 3 * 3
+	quarter := year.MonthOf(billing.UsualBillingDay(pr.View)) / 3 * 3
 	start, end := bank.DayOf(quarter.Start()), bank.DayOf((quarter+3).Start())-1
 	if q.From+q.Until != "" {
 		start, end = max(1, pr.State.Invoices.Tax().From), pr.Today()
 	}
 	from, wrongFrom := parse.Day(cmp.Or(q.From, start.String()))
 	until, wrongUntil := parse.Day(cmp.Or(q.Until, end.String()))
-	unit, wrongUnit := desk.FindTaxUnit(pr.State, q.Unit)
+	unit, wrongUnit := tax.FindTaxUnit(pr.State, q.Unit)
 	first, last = bank.DayOf(from), bank.DayOf(until)
 	*q = TaxReportRequest{first.String(), last.String(), cmp.Or(q.Basis, "invoice"), unit}
 	switch err = cmp.Or(wrongFrom, wrongUntil, wrongUnit); {
@@ -131,7 +132,7 @@ func getTaxReport(pr *Presenter, q TaxReportRequest) (out TaxReportResponse, err
 		return out, err
 	}
 	days := invoice.ReturnDays{Unit: q.Unit, First: first, Last: last, ByPayment: q.Basis == "payment"}
-	books := pr.NewTaxBooks(q.Unit)
+	books := tax.NewTaxBooks(pr.View, q.Unit)
 	r := books.Report(days)
 	figures := r.Figures()
 	sums := taxFigures(pr, figures, q.Unit)
@@ -142,9 +143,9 @@ func getTaxReport(pr *Presenter, q TaxReportRequest) (out TaxReportResponse, err
 		Items: []TaxItem{}, Moves: taxMoves(pr, r, q.Unit, min(last, pr.Today())), Warnings: taxWarnings(pr, r, q.Unit),
 	}
 	if days.ByPayment {
-		out.Warnings = appendEach(out.Warnings, facts.TaxByPaymentWarnings(pr.View, q.Unit, first, last), pr.localize)
+		out.Warnings = appendEach(out.Warnings, tax.TaxByPaymentWarnings(pr.View, q.Unit, first, last), pr.localize)
 	}
-	out.Warnings = appendEach(out.Warnings, facts.LateTaxWarnings(pr.View, days), pr.localize)
+	out.Warnings = appendEach(out.Warnings, tax.LateTaxWarnings(pr.View, days), pr.localize)
 	out.addReturns(pr, books, days, figures)
 	for _, u := range r.Unrated {
 		out.Unrated = append(out.Unrated, unratedIncome(pr, u, q.Unit, min(last, pr.Today())))
@@ -210,19 +211,19 @@ func taxItem(pr *Presenter, item report.TaxItem, unit string) TaxItem {
 }
 
 func invoiceText(pr *Presenter, in invoice.Invoice) string {
-	return strings.TrimSpace(pr.name(in.Supplier) + " " + desk.InvoiceNumber(pr.State, in))
+	return strings.TrimSpace(pr.name(in.Supplier) + " " + debts.InvoiceNumber(pr.State, in))
 }
 
-func taxMoves(pr *Presenter, r report.Tax, unit string, day bank.Day) (all []wish.AddBookEntry) {
+func taxMoves(pr *Presenter, r report.Tax, unit string, day bank.Day) (all []banking.AddBookEntry) {
 	for _, m := range r.Moves() {
 		all = append(all, taxEntry(pr, m, unit, day))
 	}
 	return all
 }
 
-func taxEntry(pr *Presenter, m report.TaxMove, unit string, day bank.Day) wish.AddBookEntry {
+func taxEntry(pr *Presenter, m report.TaxMove, unit string, day bank.Day) banking.AddBookEntry {
 	m = m.Positive()
-	return wish.AddBookEntry{
+	return banking.AddBookEntry{
 		Amount: pr.amount(m.Amount, unit), Unit: unit, From: string(m.Credit), To: string(m.Debit), Day: day.String(),
 	}
 }

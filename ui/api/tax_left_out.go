@@ -8,8 +8,8 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
 	"coop/node/report"
+	"coop/node/service/orders"
 )
 
 // LeftOut is a sale or a purchase that a tax report leaves out, because it has no tax rate.
@@ -69,14 +69,14 @@ func describeLeftOut(pr *Presenter, l report.LeftOut, unit string) LeftOut {
 	}
 	out.Day = l.Day.String()
 	if in, ok := s.Invoices.Invoices.Get(l.ID); ok {
-		var orders []order.Order
+		var list []order.Order
 		for _, part := range in.Parts {
 			o, _ := s.Orders.Orders.Get(part.Order)
-			orders = append(orders, o)
+			list = append(list, o)
 		}
 		out.Kind, out.Text = "invoice", invoiceText(pr, in)
 		out.Final = s.Invoices.Bills.Has(in.ID)
-		out.Rates = desk.DeliveryRates(s, orders...)
+		out.Rates = orders.DeliveryRates(s, list...)
 		return out
 	}
 	if o, ok := s.Orders.Orders.Get(l.ID); ok {

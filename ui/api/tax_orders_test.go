@@ -13,9 +13,10 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/report"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/tax"
+	"coop/node/view"
 )
 
 const farmList = "code,name,price,unit,tax\nsquash,Squash,4.00 euro,kg,7\nwine,Wine,10.00 euro,piece,19\n"
@@ -57,27 +58,27 @@ func newLarder(t *testing.T, seed uint64) *larder {
 	l := &larder{t: t, ana: ana, bo: rest[0], random: rand.New(rand.NewPCG(seed, 2))}
 	nodetest.Decide([]string{"bylaw:spending-allowance/euro=10000"}, ana, l.bo)
 	nodetest.Decide([]string{"credit-limit:Ana,10000 euro", "credit-limit:Bo,10000 euro"}, ana, l.bo)
-	ana.Does(wish.SetTax{Rates: []string{"19", "7"}, From: "2020-01-01"})
+	ana.Does(tax.SetTax{Rates: []string{"19", "7"}, From: "2020-01-01"})
 	return l
 }
 
 func (l *larder) settleOrder(title string) {
-	file := wish.SupplierFile{Supplier: "Farm", File: []byte(farmList)}
-	id := l.ana.Does(wish.OpenOrder{SupplierFile: file, Title: title}).String()
+	file := orders.SupplierFile{Supplier: "Farm", File: []byte(farmList)}
+	id := l.ana.Does(orders.OpenOrder{SupplierFile: file, Title: title}).String()
 	squash, wine := new(int64(428)), new(int64(1190))
 	for _, who := range []*nodetest.House{l.ana, l.bo} {
 		nodetest.AwaitSame(l.ana, l.bo)
 		kilograms, bottles := 1+l.random.Int64N(3), 2+l.random.Int64N(4)
-		who.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{
+		who.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{
 			{Code: "squash", Count: fmt.Sprint(kilograms, " kg")}, {Code: "wine", Count: fmt.Sprint(bottles)},
 		}})
 		l.portions = append(l.portions, &portion{id, "squash", who, 1000 * kilograms, 0, squash},
 			&portion{id, "wine", who, bottles, 0, wine})
 	}
 	nodetest.AwaitSame(l.ana, l.bo)
-	l.ana.Does(wish.CloseOrder{Order: id})
-	l.ana.Does(wish.DeliverOrder{Order: id})
-	l.ana.Does(wish.SettleOrder{Order: id})
+	l.ana.Does(orders.CloseOrder{Order: id})
+	l.ana.Does(orders.DeliverOrder{Order: id})
+	l.ana.Does(orders.SettleOrder{Order: id})
 }
 
 // correct makes one random change to a settled order.
@@ -87,28 +88,28 @@ func (l *larder) correct() {
 	switch n := l.random.IntN(5); {
 	case n < 2 && p.code == "squash" && p.refunded == 0:
 		p.quantity += (100 + l.random.Int64N(200)) * (1 - 2*l.random.Int64N(2))
-		weight := wish.PortionWeight{Code: p.code, Who: p.who.Name, Weight: p.typed(p.quantity)}
-		l.ana.Does(wish.ReweighOrder{Order: p.order, Weights: []wish.PortionWeight{weight}})
+		weight := orders.PortionWeight{Code: p.code, Who: p.who.Name, Weight: p.typed(p.quantity)}
+		l.ana.Does(orders.ReweighOrder{Order: p.order, Weights: []orders.PortionWeight{weight}})
 	case n == 2 && kept > p.per():
 		count := max(1, kept/3)
 		p.refunded += count
-		l.ana.Does(wish.RefundOrder{Order: p.order, Who: p.who.Name, Code: p.code, Count: p.typed(count)})
+		l.ana.Does(orders.RefundOrder{Order: p.order, Who: p.who.Name, Code: p.code, Count: p.typed(count)})
 	case n == 3 && p.refunded > 0:
 		p.refunded = 0
-		l.ana.Does(wish.RefundOrder{Order: p.order, Who: p.who.Name, Code: p.code, Undo: true})
+		l.ana.Does(orders.RefundOrder{Order: p.order, Who: p.who.Name, Code: p.code, Undo: true})
 	case l.random.IntN(2) == 0:
 		*p.price += 30
-		l.ana.Does(wish.AdjustOrder{Order: p.order, Reason: "Dearer", Article: p.code, ChargeEach: "0.30"})
+		l.ana.Does(orders.AdjustOrder{Order: p.order, Reason: "Dearer", Article: p.code, ChargeEach: "0.30"})
 	default:
 		*p.price -= 20
-		l.ana.Does(wish.AdjustOrder{Order: p.order, Reason: "Cheaper", Article: p.code, RefundEach: "0.20"})
+		l.ana.Does(orders.AdjustOrder{Order: p.order, Reason: "Cheaper", Article: p.code, RefundEach: "0.20"})
 	}
 	l.changes++
 	for _, who := range []*nodetest.House{l.ana, l.bo} {
 		nodetest.AwaitSame(l.ana, l.bo)
 		v := who.See()
 		for debt := range v.State.Orders.UnpaidDebts(v.Me.ID) {
-			who.Does(wish.AcceptDebt{Debt: debt.ID.String()})
+			who.Does(orders.AcceptDebt{Debt: debt.ID.String()})
 		}
 	}
 	nodetest.AwaitSame(l.ana, l.bo)
@@ -117,7 +118,7 @@ func (l *larder) correct() {
 // fileToday records a return for today, and goes on to the next day.
 func (l *larder) fileToday() {
 	day := l.ana.See().Today().String()
-	l.ana.Does(wish.RecordTaxReturn{From: day, Until: day, Unit: "euro"})
+	l.ana.Does(tax.RecordTaxReturn{From: day, Until: day, Unit: "euro"})
 	l.ana.Sleep(24 * time.Hour)
 	l.bo.Sleep(24 * time.Hour)
 }
@@ -140,8 +141,8 @@ func (l *larder) checkBalances() {
 
 // checkReturns compares the filed returns with one for the whole time, and that with what the members have paid.
 func (l *larder) checkReturns() {
-	nodetest.Ask(l.ana, func(v *desk.View) any {
-		books := v.NewTaxBooks("euro")
+	nodetest.Ask(l.ana, func(v *view.View) any {
+		books := tax.NewTaxBooks(v, "euro")
 		var filed, paid, taxed int64
 		var sales []invoice.Taxed
 		for _, r := range books.Returns {
@@ -211,12 +212,12 @@ func TestRefundFollowsALateWeight(t *testing.T) {
 		return v.State.Ledger.Account(ledger.AccountKey{Unit: "euro", Owner: v.Me.ID}).Balance
 	}
 	*p.price -= 100
-	l.ana.Does(wish.AdjustOrder{Order: p.order, Reason: "Cheaper", Article: p.code, RefundEach: "1.00"})
-	weight := wish.PortionWeight{Code: p.code, Who: "Bo", Weight: p.typed(p.quantity + 250)}
-	reweigh := wish.ReweighOrder{Order: p.order, Weights: []wish.PortionWeight{weight}}
+	l.ana.Does(orders.AdjustOrder{Order: p.order, Reason: "Cheaper", Article: p.code, RefundEach: "1.00"})
+	weight := orders.PortionWeight{Code: p.code, Who: "Bo", Weight: p.typed(p.quantity + 250)}
+	reweigh := orders.ReweighOrder{Order: p.order, Weights: []orders.PortionWeight{weight}}
 	l.ana.Does(reweigh)
 	before := balance()
-	l.ana.Does(wish.RefundOrder{Order: p.order, Who: "Bo", Code: p.code, Count: "1 kg"})
+	l.ana.Does(orders.RefundOrder{Order: p.order, Who: "Bo", Code: p.code, Count: "1 kg"})
 	if got := balance() - before; got != *p.price {
 		t.Errorf("a kilogram at %d was refunded with %d", *p.price, got)
 	}

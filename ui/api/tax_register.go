@@ -14,9 +14,12 @@ import (
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
-	"coop/node/desk"
 	"coop/node/format/sheet"
-	"coop/node/reconcile"
+	"coop/node/service/banking/reconcile"
+	"coop/node/service/billing"
+	"coop/node/service/debts"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -41,7 +44,7 @@ func (s *Server) getTaxFile(ctx context.Context, q TaxReportRequest) (out Report
 	if err != nil {
 		return out, err
 	}
-	err = s.readKnown(ctx, func(v *desk.View) (err error) {
+	err = s.readKnown(ctx, func(v *view.View) (err error) {
 		out, err = s.presenterOf(v).TaxFile(q, memory)
 		return err
 	})
@@ -60,7 +63,9 @@ func (pr *Presenter) TaxFile(q TaxReportRequest, m reconcile.Memory) (out Report
 		return out, err
 	}
 	ids := convertAll(r.Items, func(item TaxItem) record.ID { return item.ID })
-	w := registerWriter{reportTables{speaker: pr.speaker}, pr, r, pr.TaxNumbers(), pr.BankNotesFor(m, ids...).Notes}
+	w := registerWriter{
+		reportTables{speaker: pr.speaker}, pr, r, billing.TaxNumbers(pr.View), pr.BankNotesFor(m, ids...).Notes,
+	}
 	issued, received := w.register(reason.New("tax/issued")), w.register(reason.New("tax/received"))
 	for _, row := range w.rows(first, last) {
 		if row.Purchase {
@@ -82,7 +87,7 @@ func (w registerWriter) rows(first, last bank.Day) (all []taxRow) {
 		all, listed[item.ID] = append(all, taxRow{TaxItem: item, in: in}), true
 	}
 	for in := range s.Invoices.From(record.ID{}) {
-		void := (in.Withdrawn && desk.HeldWithdrawal(s, in) == nil) || (in.Sum().Total == 0 && in.Number == "")
+		void := (in.Withdrawn && debts.HeldWithdrawal(s, in) == nil) || (in.Sum().Total == 0 && in.Number == "")
 		if !void && !listed[in.ID] && in.Unit == w.report.Unit && first <= in.Day && in.Day <= last {
 			item := TaxItem{ID: in.ID, Kind: "invoice", Day: in.Day.String(), Purchase: !in.Direct.Issued}
 			all = append(all, taxRow{item, in, w.pr.amount(in.Sum().Total, in.Unit)})
@@ -108,7 +113,7 @@ func (w registerWriter) cells(row taxRow) []sheet.Cell {
 	if row.Kind == "invoice" {
 		cells[1] = sheet.Date(in.Day.Time())
 	}
-	cells = append(cells, sheet.Texts(desk.InvoiceNumber(s, in), party.Name, party.TaxNumber)...)
+	cells = append(cells, sheet.Texts(debts.InvoiceNumber(s, in), party.Name, party.TaxNumber)...)
 	for _, n := range []string{row.Rate, row.Net, row.Tax, row.Gross, row.outside} {
 		if n == "" {
 			cells = append(cells, sheet.Cell{})
@@ -118,7 +123,7 @@ func (w registerWriter) cells(row taxRow) []sheet.Cell {
 	}
 	var corrects, remark string
 	if of, _ := s.Invoices.Invoices.Get(s.Invoices.DebtOf(in.ID)); of.ID != in.ID {
-		corrects = desk.InvoiceNumber(s, of)
+		corrects = debts.InvoiceNumber(s, of)
 	}
 	if why := w.remark(row); why != nil {
 		remark = w.word(why)
@@ -132,9 +137,9 @@ func (w registerWriter) party(row taxRow) invoice.Party {
 		return w.partyOfEntry(row.TaxItem)
 	}
 	b, _ := w.pr.State.Invoices.Bills.Get(row.ID)
-	printed := w.pr.InvoiceDetails(b).Buyer
+	printed := billing.InvoiceDetails(w.pr.View, b).Buyer
 	return invoice.Party{
-		Name:      cmp.Or(printed.Name, desk.NameOf(w.pr.State, row.in.Supplier)),
+		Name:      cmp.Or(printed.Name, view.NameOf(w.pr.State, row.in.Supplier)),
 		TaxNumber: cmp.Or(printed.TaxNumber, w.taxNumbers[row.in.Supplier]),
 	}
 }
@@ -156,7 +161,7 @@ func (w registerWriter) partyOfEntry(item TaxItem) invoice.Party {
 	var who invoice.Party
 	for _, id := range parties {
 		if s.People.Members.Has(id) || s.Ledger.KindOf(id) == ledger.OwnerSupplier {
-			who = invoice.Party{Name: desk.NameOf(s, id), TaxNumber: w.taxNumbers[id]}
+			who = invoice.Party{Name: view.NameOf(s, id), TaxNumber: w.taxNumbers[id]}
 		}
 	}
 	var categories []string
@@ -183,7 +188,7 @@ func (w registerWriter) remark(row taxRow) *reason.Reason {
 	case row.Kind == "entry":
 		return reason.New("tax/row-entry")
 	case s.Allowances.Held(in.ID, in.Supplier) != 0:
-		return cmp.Or(desk.HeldWithdrawal(s, in), reason.New("tax/row-held"))
+		return cmp.Or(debts.HeldWithdrawal(s, in), reason.New("tax/row-held"))
 	case isBill && b.WritesOff():
 		return reason.New("report/write-offs")
 	case row.Assumed:
@@ -241,7 +246,7 @@ func (w registerWriter) about() sheet.Tab {
 		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), basis),
 		{sheet.Date(w.pr.Now.Local())},
 	}}
-	for _, said := range append(r.Warnings, w.pr.localize(w.pr.HeardOf())) {
+	for _, said := range append(r.Warnings, w.pr.localize(peers.HeardOf(w.pr.View))) {
 		if said != nil {
 			tab.Rows = append(tab.Rows, sheet.Texts(words.Capitalize(said.Text)))
 		}

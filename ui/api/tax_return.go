@@ -6,7 +6,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/invoice"
-	"coop/node/desk"
+	"coop/node/service/tax"
 )
 
 type (
@@ -80,7 +80,7 @@ func taxReturn(pr *Presenter, r invoice.Return) TaxReturn {
 
 // addReturns adds what the recorded returns mean for a report of some days, whose own figures are now.
 func (out *TaxReportResponse) addReturns(
-	pr *Presenter, books desk.TaxBooks, days invoice.ReturnDays, now invoice.Figures,
+	pr *Presenter, books tax.TaxBooks, days invoice.ReturnDays, now invoice.Figures,
 ) {
 	for _, r := range books.Returns {
 		if !r.Filed.Days.Overlaps(days) {

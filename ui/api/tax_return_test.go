@@ -11,7 +11,12 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/banking"
+	"coop/node/service/billing"
+	"coop/node/service/orders"
+	"coop/node/service/tax"
+	"coop/node/service/years"
 	"coop/ui/api"
 )
 
@@ -21,27 +26,27 @@ var (
 	thirdReport = api.TaxReportRequest{From: "2025-04-01", Until: "2025-06-30"}
 )
 
-func filing(q api.TaxReportRequest) wish.RecordTaxReturn {
-	return wish.RecordTaxReturn{From: q.From, Until: q.Until, Basis: q.Basis}
+func filing(q api.TaxReportRequest) tax.RecordTaxReturn {
+	return tax.RecordTaxReturn{From: q.From, Until: q.Until, Basis: q.Basis}
 }
 
 // newTaxedYear returns a co-op that owes 190.00 of tax for the last quarter of 2024.
 func newTaxedYear(t *testing.T) bookkeeping {
 	k := newBilling(t)
-	k.do(wish.BookInvoice{Issued: true, Party: "Elm", Total: "1190", Day: "2024-12-10", Number: new("A-1"),
+	k.do(orders.BookInvoice{Issued: true, Party: "Elm", Total: "1190", Day: "2024-12-10", Number: new("A-1"),
 		Category: new("services"), Tax: new("19")})
 	return k
 }
 
 // lateInvoice includes 7.60 of tax.
-func lateInvoice() wish.BookInvoice {
-	return wish.BookInvoice{Party: "Skips", New: true, Unit: "euro", Total: "47.60", Day: "2024-12-20", Number: new("S-5"),
+func lateInvoice() orders.BookInvoice {
+	return orders.BookInvoice{Party: "Skips", New: true, Unit: "euro", Total: "47.60", Day: "2024-12-20", Number: new("S-5"),
 		Category: new("rent"), Tax: new("19")}
 }
 
 func (k bookkeeping) adopt2024() {
 	nodetest.Decide([]string{"office:Bo,-treasurer", "office:Bo,auditor"}, k.ana.House, k.bo.House)
-	k.bo.Does(wish.SignYear{Year: "2024", Incomplete: true})
+	k.bo.Does(years.SignYear{Year: "2024", Incomplete: true})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	nodetest.Decide([]string{"accounts:2024"}, k.ana.House, k.bo.House)
 	nodetest.Decide([]string{"office:Bo,-auditor", "office:Bo,treasurer"}, k.ana.House, k.bo.House)
@@ -57,7 +62,7 @@ func taxCodes(warnings []*api.Localized) (codes []string) {
 }
 
 // wantTaxWarnings runs a command, and compares its warnings about tax.
-func (k bookkeeping) wantTaxWarnings(cmd wish.Command, want string) string {
+func (k bookkeeping) wantTaxWarnings(cmd command.Command, want string) string {
 	k.ana.t.Helper()
 	made, err := k.ana.client.Do(k.ana.t.Context(), cmd)
 	if err != nil {
@@ -103,13 +108,13 @@ func TestLateInvoiceIsCorrectedInOneLaterReturn(t *testing.T) {
 	k.do(filing(nextQuarter))
 	k.wantBilled("the next return", askBank(k.ana, api.TaxReportRoute, nextQuarter).Filed[0].Total, "-7.60")
 	k.wantCorrections(thirdReport, "due 0.00, corrections [], total 0.00")
-	k.do(wish.BookInvoice{Corrects: id, Total: "59.50"})
+	k.do(orders.BookInvoice{Corrects: id, Total: "59.50"})
 	k.wantCorrections(thirdReport, "due 0.00, corrections [2024-10-01: -1.90], total -1.90")
 
-	k.do(wish.WithdrawTaxReturn{Return: "2025-02-14"})
+	k.do(tax.WithdrawTaxReturn{Return: "2025-02-14"})
 	k.wantCorrections(nextQuarter, "due 0.00, corrections [2024-10-01: -9.50], total -9.50")
 	k.ana.Refuses(filing(lastQuarter), "tax/filed-already")
-	k.do(wish.WithdrawTaxReturn{Return: old.Filed[0].ID.String()})
+	k.do(tax.WithdrawTaxReturn{Return: old.Filed[0].ID.String()})
 	k.do(filing(lastQuarter))
 	k.wantCorrections(nextQuarter, "due 0.00, corrections [], total 0.00")
 }
@@ -124,17 +129,17 @@ func TestTaxReturnKeepsTheAmountAndBasisThatWereFiled(t *testing.T) {
 	k.do(earlier)
 	k.wantCorrections(nextQuarter, "due 0.00, corrections [2024-10-01: -7.60], total -7.60")
 
-	k.do(wish.WithdrawTaxReturn{Return: lastQuarter.From})
+	k.do(tax.WithdrawTaxReturn{Return: lastQuarter.From})
 	earlier.Basis, earlier.Amount = "payment", "0.00"
 	k.do(earlier)
 	k.wantCorrections(nextQuarter, "due 0.00, corrections [], total 0.00")
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "595", Other: "Elm", Day: "2024-12-30"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "595", Other: "Elm", Day: "2024-12-30"})
 	k.wantCorrections(nextQuarter, "due 0.00, corrections [2024-10-01: 95.00], total 95.00")
 	k.do(filing(nextQuarter))
 	k.wantBilled("the next basis", askBank(k.ana, api.TaxReportRoute, nextQuarter).Filed[0].Basis, "payment")
 
-	k.ana.Refuses(wish.RecordTaxReturn{From: "2025-04-01", Until: "2090-01-01"}, "tax/not-ended")
-	k.ana.Refuses(wish.WithdrawTaxReturn{Return: "2025-04-01"}, "tax/no-return")
+	k.ana.Refuses(tax.RecordTaxReturn{From: "2025-04-01", Until: "2090-01-01"}, "tax/not-ended")
+	k.ana.Refuses(tax.WithdrawTaxReturn{Return: "2025-04-01"}, "tax/no-return")
 }
 
 func TestChangeToAnAdoptedYearsTaxWarnsWithoutAReturn(t *testing.T) {
@@ -160,15 +165,15 @@ func TestChangeToAnAdoptedYearsTaxWarnsWithoutAReturn(t *testing.T) {
 	if said := askBank(k.ana, api.TaxReportRoute, nextQuarter).Warnings[0].Text; !strings.Contains(said, "7.60") {
 		t.Errorf("the warning lacks the amount: %s", said)
 	}
-	k.wantTaxWarnings(wish.BookInvoice{Corrects: id, Category: new("repairs")}, "[]")
+	k.wantTaxWarnings(orders.BookInvoice{Corrects: id, Category: new("repairs")}, "[]")
 	untaxed := lateInvoice()
 	untaxed.Party, untaxed.Total, untaxed.Tax = "Hall", "5", nil
 	k.wantTaxWarnings(untaxed, "[]")
 	wantInReport("invoice", "[tax/late-invoice]")
 
-	k.wantTaxWarnings(wish.EnterBankLine{Account: "Current", Amount: "11.90", Out: true, Other: "treasury",
-		Day: "2024-12-01", EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent", "19%"}}}, "[tax/changes-closed]")
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "1190", Other: "Elm", Day: "2024-12-30"})
+	k.wantTaxWarnings(banking.EnterBankLine{Account: "Current", Amount: "11.90", Out: true, Other: "treasury",
+		Day: "2024-12-01", EntryPurpose: banking.EntryPurpose{Categories: &[]string{"rent", "19%"}}}, "[tax/changes-closed]")
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "1190", Other: "Elm", Day: "2024-12-30"})
 	wantInReport("invoice", "[tax/late-invoice tax/late-entry]")
 	wantInReport("payment", "[tax/late-entry tax/late-payment]")
 
@@ -188,7 +193,7 @@ func TestWorkOfAnAdoptedYearThatIsBilledLaterChangesNoOldTax(t *testing.T) {
 	k := newTaxedYear(t)
 	k.workForElm("10", "2024-12-12")
 	k.adopt2024()
-	k.wantTaxWarnings(wish.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-04"}, "[]")
+	k.wantTaxWarnings(billing.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-04"}, "[]")
 	r := askBank(k.ana, api.TaxReportRoute, nextQuarter)
 	k.wantBilled("the tax", r.Due, "57.00")
 	k.wantBilled("the warnings", taxCodes(r.Warnings), "[]")
@@ -200,7 +205,7 @@ func TestYearsFileHasTheTaxOfItsQuarters(t *testing.T) {
 	k := newTaxedYear(t)
 	k.do(lateInvoice())
 	k.workForElm("10", "2024-12-12")
-	k.do(wish.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-04"})
+	k.do(billing.IssueInvoice{Client: "Elm", Through: "2024-12", Day: "2025-01-04"})
 	table := string(k.fileInYearZip("2024", "reports/tax-by-quarter.csv"))
 	for _, want := range []string{
 		"2024-10-01 – 2024-12-31,Tax on sales less tax on purchases,,," + askBank(k.ana, api.TaxReportRoute, lastQuarter).Due,

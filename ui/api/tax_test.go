@@ -8,15 +8,20 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/billing"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/service/tax"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
 func (k bookkeeping) receiveAs(day, amount string, categories ...string) {
-	k.do(wish.EnterBankLine{Account: "Current", Amount: strings.TrimPrefix(amount, "-"), Out: amount[0] == '-',
+	k.do(banking.EnterBankLine{Account: "Current", Amount: strings.TrimPrefix(amount, "-"), Out: amount[0] == '-',
 		Other: "treasury", Day: day,
-		EntryPurpose: wish.EntryPurpose{Categories: &categories}})
+		EntryPurpose: banking.EntryPurpose{Categories: &categories}})
 }
 
 func TestTaxPutsEachPartOnItsSide(t *testing.T) {
@@ -48,7 +53,7 @@ func TestCorrectionKeepsTheTaxOrTheCategories(t *testing.T) {
 		{[]string{"7%"}, "[4448.60 311.40]"},
 	} {
 		id := k.entryOn("2024-02-05")
-		k.do(wish.CorrectBookEntry{Entry: id, EntryPurpose: wish.EntryPurpose{Categories: &c.typed}})
+		k.do(banking.CorrectBookEntry{Entry: id, EntryPurpose: banking.EntryPurpose{Categories: &c.typed}})
 		var amounts []string
 		for _, p := range askBank(k.ana, api.BookEntryRoute, api.IDRequest{ID: id}).Categories {
 			amounts = append(amounts, p.Amount)
@@ -68,7 +73,7 @@ func TestTaxListsIncomeUntilItHasARate(t *testing.T) {
 	id := k.ana.Does(unrated[0].Offers[0].Entry)
 	k.wantBilled("offers while it waits", askBank(k.ana, api.TaxReportRoute, q).Unrated[0].Offers, "[]")
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	k.bo.Does(banking.ReviewBookEntry{ID: id.String()})
 	k.countersign()
 	k.wantBilled("the tax", k.taxOf("2024-02", "invoice"), "[{19 84.03 15.97 100.00}] []")
 	k.wantBilled("what is left", askBank(k.ana, api.TaxReportRoute, q).Unrated, "[]")
@@ -79,14 +84,14 @@ func TestTaxFollowsASaleOnCreditWithASurcharge(t *testing.T) {
 	tier.Race(t)
 	h, ana, bo := newShopHost(t)
 	order := h.openRyeOrder()
-	h.do(h.ana, wish.SetTax{Rates: []string{"25"}, From: "2020-01-01"})
-	h.do(h.ana, wish.EditCatalogueArticle{Supplier: "Mill", Article: "rye",
-		CatalogueFields: wish.CatalogueFields{Tax: new("25")}})
+	h.do(h.ana, tax.SetTax{Rates: []string{"25"}, From: "2020-01-01"})
+	h.do(h.ana, orders.EditCatalogueArticle{Supplier: "Mill", Article: "rye",
+		CatalogueFields: orders.CatalogueFields{Tax: new("25")}})
 	x := h.do(h.ana, sellOne("Rye"))
-	h.do(h.ana, wish.CloseOrder{Order: order})
-	h.do(h.ana, wish.DeliverOrder{Order: order})
-	h.do(h.ana, wish.RepriceSale{Sale: x, Amount: "5"})
-	h.do(h.ana, wish.CloseSale{Sale: x})
+	h.do(h.ana, orders.CloseOrder{Order: order})
+	h.do(h.ana, orders.DeliverOrder{Order: order})
+	h.do(h.ana, sales.RepriceSale{Sale: x, Amount: "5"})
+	h.do(h.ana, sales.CloseSale{Sale: x})
 	due := func(basis string) string {
 		nodetest.AwaitSame(h.ana, h.bo)
 		r := askBank(ana, api.TaxReportRoute, api.TaxReportRequest{Until: "2099-12-31", Basis: basis})
@@ -94,7 +99,7 @@ func TestTaxFollowsASaleOnCreditWithASurcharge(t *testing.T) {
 		return r.Due
 	}
 	ana.shows("1.00 0.00", due("invoice"), due("payment"))
-	h.do(h.ana, wish.PaySale{Sale: x})
+	h.do(h.ana, sales.PaySale{Sale: x})
 	bo.confirmAll(ana)
 	ana.shows("1.00 1.00", due("invoice"), due("payment"))
 	r := askBank(ana, api.SaleRoute, api.IDRequest{ID: x}).Receipt
@@ -105,9 +110,9 @@ func TestCashIsRoundedToTheSmallestCoin(t *testing.T) {
 	c, ana, _ := newSellers(t)
 	c.decide("outside:Till,cash")
 	x := c.do(c.ana, sellOne("oil"))
-	c.do(c.ana, wish.RepriceSale{Sale: x, Amount: "4.46"})
-	ana.Refuses(wish.HandOver{Sales: []string{x}, Cash: true, Coin: "50"}, "sale/coin")
-	c.do(c.ana, wish.HandOver{Sales: []string{x}, Cash: true, Coin: "0.50"})
+	c.do(c.ana, sales.RepriceSale{Sale: x, Amount: "4.46"})
+	ana.Refuses(sales.HandOver{Sales: []string{x}, Cash: true, Coin: "50"}, "sale/coin")
+	c.do(c.ana, sales.HandOver{Sales: []string{x}, Cash: true, Coin: "0.50"})
 	ana.shows("4.50 4.50", ana.sale(x).Amount, ana.sale(x).Waiting)
 }
 
@@ -119,7 +124,9 @@ func TestTaxByPaymentDatesSpareMoney(t *testing.T) {
 		return k.do(cmd)
 	}
 	first, once := issue("2024-03-01"), "[{19 100.00 19.00 119.00}] []"
-	pay := func(day string) { k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Other: first, Day: day}) }
+	pay := func(day string) {
+		k.do(banking.EnterBankLine{Account: "Current", Amount: "119", Other: first, Day: day})
+	}
 	pay("2024-03-10")
 	pay("2024-04-29") // a standing order keeps its text
 	r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-04-01", Basis: "payment"})
@@ -131,7 +138,7 @@ func TestTaxByPaymentDatesSpareMoney(t *testing.T) {
 		k.wantBilled(month, k.taxOf("2024-"+month, "payment"), want)
 	}
 	issue("2024-07-30")
-	k.do(wish.CreditInvoice{Invoice: first, Amount: "11.90", Day: "2024-08-05"})
+	k.do(billing.CreditInvoice{Invoice: first, Amount: "11.90", Day: "2024-08-05"})
 	k.wantBilled("the month before a credit note", k.taxOf("2024-07", "payment"), "[] []")
 }
 
@@ -155,7 +162,7 @@ func TestYearHasExactlyTheIncomeThatLacksItsTax(t *testing.T) {
 	q := api.TaxReportRequest{From: "2024-01-01", Until: "2024-03-31"}
 	id := k.ana.Does(askBank(k.ana, api.TaxReportRoute, q).Unrated[0].Offers[0].Entry)
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	k.bo.Does(banking.ReviewBookEntry{ID: id.String()})
 	k.countersign()
 	q.Until = "2024-12-31"
 	k.wantBilled("what is left", askBank(k.ana, api.TaxReportRoute, q).Unrated[0].Amount, "200.00")
@@ -168,7 +175,7 @@ func TestTaxByPaymentFollowsASuppliersCreditNote(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	nodetest.Decide([]string{"bylaw:spending-allowance/euro=1000"}, k.ana.House, k.bo.House)
-	cmd := wish.BookInvoice{Party: "Power", New: true, Unit: "euro", Number: new("R-2001"), Total: "119", Day: "2024-07-02",
+	cmd := orders.BookInvoice{Party: "Power", New: true, Unit: "euro", Number: new("R-2001"), Total: "119", Day: "2024-07-02",
 		Category: new("rent"), Tax: new("19")}
 	id := k.do(cmd)
 	doubt := func(row string, choice api.BankChoice) *api.Localized {
@@ -179,11 +186,11 @@ func TestTaxByPaymentFollowsASuppliersCreditNote(t *testing.T) {
 	wantSaid(t, doubt("2024-07-03,-50.00,Power,R-2001 first part", api.BankChoice{Category: "rent"}), "doubt/unpaid")
 	cmd.Number, cmd.Total, cmd.Day = new("G-1"), "-23.80", "2024-07-09"
 	k.do(cmd)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "95.20", Out: true, Other: id, Day: "2024-10-05"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "95.20", Out: true, Other: id, Day: "2024-10-05"})
 	k.wantBilled("October", k.taxOf("2024-10", "payment"), "[] [{19 80.00 15.20 95.20}]")
 
 	cmd.Party, cmd.Total = "Water", "119"
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: true, Other: k.do(cmd), Day: "2024-11-05"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "119", Out: true, Other: k.do(cmd), Day: "2024-11-05"})
 	wantSaid(t, doubt("2024-12-03,3.00,Water,Back", api.BankChoice{Other: "Water"}), "doubt/refund")
 }
 
@@ -191,12 +198,12 @@ func TestTaxIgnoresAccrualsAndCountsAnInvoicedPayment(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	k := newBilling(t)
-	id := k.ana.Does(wish.AddBookEntry{Amount: "400", Unit: "euro", From: "accruals", To: "sales", Day: "2024-12-31"})
+	id := k.ana.Does(banking.AddBookEntry{Amount: "400", Unit: "euro", From: "accruals", To: "sales", Day: "2024-12-31"})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
-	k.bo.Does(wish.ReviewBookEntry{ID: id.String()})
-	due := k.do(wish.BookInvoice{Party: "Revenue", New: true, Unit: "euro", Total: "190", Day: "2024-10-01",
+	k.bo.Does(banking.ReviewBookEntry{ID: id.String()})
+	due := k.do(orders.BookInvoice{Party: "Revenue", New: true, Unit: "euro", Total: "190", Day: "2024-10-01",
 		Category: new("tax.office")})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "190", Out: true, Other: due, Day: "2024-10-05"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "190", Out: true, Other: due, Day: "2024-10-05"})
 	r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-10-01", Until: "2024-12-31"})
 	k.wantBilled("without a rate, and paid", []any{r.Unrated, r.Paid}, "[[] 190.00]")
 }
@@ -208,7 +215,7 @@ func TestCreditNoteFromElsewhereReducesItsInvoice(t *testing.T) {
 	nodetest.Decide([]string{"bylaw:spending-allowance/euro=10000"}, k.ana.House, k.bo.House)
 	for party, issued := range map[string]bool{"Store": true, "Mill": false} {
 		enter := func(number, total, tax, reduces string) string {
-			return k.do(wish.BookInvoice{Issued: issued, Party: party, New: true, Unit: "euro", Number: &number, Total: total,
+			return k.do(orders.BookInvoice{Issued: issued, Party: party, New: true, Unit: "euro", Number: &number, Total: total,
 				Day: "2024-07-02", Category: new(map[bool]string{true: "sales", false: "rent"}[issued]), Tax: &tax, Reduces: &reduces})
 		}
 		first, second := enter("A-1", "300", "", ""), enter("A-2", "595", "19", "")
@@ -217,16 +224,16 @@ func TestCreditNoteFromElsewhereReducesItsInvoice(t *testing.T) {
 			return []string{show(first), show(second)}
 		}
 		note := enter("C-1", "-119", "19", "a-2")
-		k.do(wish.BookInvoice{Corrects: note, Total: "-238"})
+		k.do(orders.BookInvoice{Corrects: note, Total: "-238"})
 		k.wantBilled("with the note", due(), "[300.00 357.00]")
 		r := askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-07-01", Until: "2024-07-31", Basis: "payment"})
 		k.wantBilled("tax by payment", []any{r.Due, r.Unrated}, "[0.00 []]")
-		k.ana.Refuses(wish.BookInvoice{Corrects: note, Reduces: new("C-1")}, "invoice/reduces")
-		k.do(wish.BookInvoice{Corrects: note, Reduces: &first})
+		k.ana.Refuses(orders.BookInvoice{Corrects: note, Reduces: new("C-1")}, "invoice/reduces")
+		k.do(orders.BookInvoice{Corrects: note, Reduces: &first})
 		k.wantBilled("for the other", due(), "[62.00 595.00]")
-		k.do(wish.WithdrawInvoice{Invoice: note})
+		k.do(orders.WithdrawInvoice{Invoice: note})
 		k.wantBilled("without it", due(), "[300.00 595.00]")
-		made, err := k.ana.client.Do(t.Context(), wish.BookInvoice{Issued: issued, Party: party, Number: new("C-2"), Total: "-5"})
+		made, err := k.ana.client.Do(t.Context(), orders.BookInvoice{Issued: issued, Party: party, Number: new("C-2"), Total: "-5"})
 		if err != nil || len(made.Warnings) != 1 || made.Warnings[0].Code != "invoice/unnamed" {
 			t.Errorf("a note without its invoice gave %v, %v", made.Warnings, err)
 		}
@@ -238,9 +245,9 @@ func TestCreditNoteFollowsItsInvoice(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	nodetest.Decide([]string{"fund:Roof,2 euro,Tiles"}, k.ana.House, k.bo.House)
-	id := k.do(wish.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "59.50", Fund: "Roof", Category: new("rent"),
+	id := k.do(orders.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "59.50", Fund: "Roof", Category: new("rent"),
 		Tax: new("19")})
-	note := askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: k.do(wish.BookInvoice{Party: "Mill", Total: "-11.90", Reduces: &id})})
+	note := askBank(k.ana, api.InvoiceRoute, api.IDRequest{ID: k.do(orders.BookInvoice{Party: "Mill", Total: "-11.90", Reduces: &id})})
 	k.wantBilled("the note", []any{note.Fund.Name, note.Category.Code, note.Taxes}, "[Roof rent [{19 -10.00 -1.90 -11.90}]]")
 }
 
@@ -249,15 +256,15 @@ func TestTaxLeavesTheFundThatEarnedIt(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	nodetest.Decide([]string{"fund:Seeder,2 euro,Repairs"}, k.ana.House, k.bo.House)
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Other: "Seeder", Day: "2024-07-02",
-		EntryPurpose: wish.EntryPurpose{Categories: &[]string{"services"}}})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "119", Other: "Seeder", Day: "2024-07-02",
+		EntryPurpose: banking.EntryPurpose{Categories: &[]string{"services"}}})
 	unrated := func() []api.UnratedIncome {
 		return askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: "2024-07-01", Until: "2024-07-31"}).Unrated
 	}
 	u := unrated()[0]
 	entry := u.Offers[0].Entry
 	k.wantBilled("the offer", []any{u.Fund.Name, entry.Amount, entry.Fund == u.Fund.ID.String()}, "[Seeder 19.00 true]")
-	k.bo.Does(wish.ReviewBookEntry{ID: k.do(entry)})
+	k.bo.Does(banking.ReviewBookEntry{ID: k.do(entry)})
 	nodetest.AwaitSame(k.ana.House, k.bo.House)
 	k.wantBilled("what is left", unrated(), "[]")
 }
@@ -272,7 +279,7 @@ func TestRefundOfADoublePaymentLeavesTheFiledQuarter(t *testing.T) {
 		k.do(cmd)
 	}
 	pay := func(day string, out bool) {
-		k.do(wish.EnterBankLine{Account: "Current", Amount: "119", Out: out, Other: "Elm", Day: day})
+		k.do(banking.EnterBankLine{Account: "Current", Amount: "119", Out: out, Other: "Elm", Day: day})
 	}
 	quarters := func() (all []string) {
 		for _, q := range [][2]string{{"2024-07-01", "2024-09-30"}, {"2024-10-01", "2024-12-31"}, {"2025-01-01", "2025-03-31"}} {
@@ -296,11 +303,11 @@ func TestInvoiceStaysBookedWhileItsNewFundIsReviewed(t *testing.T) {
 	t.Parallel()
 	k := newBilling(t)
 	nodetest.Decide([]string{"fund:Seeder,2 euro,Repairs"}, k.ana.House, k.bo.House)
-	id := k.do(wish.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "400", Day: "2024-07-02", Category: new("repairs")})
+	id := k.do(orders.BookInvoice{Party: "Mill", New: true, Unit: "euro", Total: "400", Day: "2024-07-02", Category: new("repairs")})
 	k.approveCosts()
-	k.do(wish.BookInvoice{Corrects: id, Fund: "Seeder"})
+	k.do(orders.BookInvoice{Corrects: id, Fund: "Seeder"})
 	k.wantBilled("the surplus", askBank(k.ana, api.YearReportRoute, api.YearReportRequest{Year: "2024"}).Surplus.Amount, "-400.00")
-	waiting := nodetest.Ask(k.bo.House, func(v *desk.View) (sum int64) {
+	waiting := nodetest.Ask(k.bo.House, func(v *view.View) (sum int64) {
 		for c := range v.State.Allowances.Unreviewed() {
 			sum += c.Amount
 		}
@@ -320,12 +327,12 @@ func TestPaymentThatIsEnteredAfterALaterCreditNoteKeepsItsQuarter(t *testing.T) 
 		cmd := extraInvoice("10")
 		cmd.Day = "2024-09-10"
 		id := k.do(cmd)
-		k.do(wish.CreditInvoice{Invoice: id, Amount: c.credit, Day: "2024-10-05"})
+		k.do(billing.CreditInvoice{Invoice: id, Amount: c.credit, Day: "2024-10-05"})
 		if c.imported {
-			v, _ := desk.FindInvoice(k.ana.See().State, id)
+			v, _ := debts.FindInvoice(k.ana.See().State, id)
 			k.importLine("2024-09-29,11.90,Elm,"+v.Number+",", "")
 		} else {
-			k.do(wish.EnterBankLine{Account: "Current", Amount: "11.90", Other: "Elm", Day: "2024-09-29"})
+			k.do(banking.EnterBankLine{Account: "Current", Amount: "11.90", Other: "Elm", Day: "2024-09-29"})
 		}
 		due := func(from, until string) string {
 			return askBank(k.ana, api.TaxReportRoute, api.TaxReportRequest{From: from, Until: until, Basis: "payment"}).Due
@@ -339,7 +346,7 @@ func TestTaxTellsZeroRatedFromUnrated(t *testing.T) {
 	k := newBilling(t)
 	k.receiveAs("2024-02-05", "900", "sales", "0%")
 	k.receiveAs("2024-02-06", "50", "sales", "%")
-	for _, cmd := range []wish.BookInvoice{
+	for _, cmd := range []orders.BookInvoice{
 		{Party: "Mill", Category: new("goods")}, {Party: "School", Category: new("sales"), Issued: true},
 	} {
 		cmd.New, cmd.Total, cmd.Day, cmd.Tax, cmd.Number = true, "30 euro", "2024-02-07", new("0"), new("1")
@@ -373,14 +380,14 @@ func TestTakingsStateTheirTaxInAnyWay(t *testing.T) {
 		k.receiveAs("2024-"+month+"-05", "117", append([]string{"sales", "bank-fees=-2"}, tax...)...)
 		k.wantBilled(month, k.taxOf("2024-"+month, "invoice"), "[{19 100.00 19.00 119.00}] [{0 2.00 0.00 2.00}]")
 	}
-	gross := wish.EnterBankLine{Account: "Current", Amount: "200", Other: "treasury"}
+	gross := banking.EnterBankLine{Account: "Current", Amount: "200", Other: "treasury"}
 	gross.Categories = &[]string{"sales", "tax.19=119"}
 	k.ana.Refuses(gross, "tax/too-much")
 }
 
 func TestTaxedMoneyForAnAssetIsQuestioned(t *testing.T) {
 	k := newBilling(t)
-	sold := wish.EnterBankLine{Account: "Current", Amount: "119", Other: "treasury"}
+	sold := banking.EnterBankLine{Account: "Current", Amount: "119", Other: "treasury"}
 	sold.Categories = &[]string{"equipment", "19%"}
 	made, err := k.ana.client.Do(t.Context(), sold)
 	if err != nil {
@@ -391,9 +398,9 @@ func TestTaxedMoneyForAnAssetIsQuestioned(t *testing.T) {
 
 func TestRecoveredDebtIsTaxedWhenItIsPaid(t *testing.T) {
 	k := newBilling(t)
-	lost := k.do(wish.CreditInvoice{Invoice: k.do(extraInvoice("10")), WriteOff: true, Day: "2024-05-02"})
-	k.do(wish.EnterBankLine{Account: "Current", Amount: "11.90", Other: "Elm", Day: "2024-07-02"})
-	k.do(wish.WithdrawInvoice{Invoice: lost})
+	lost := k.do(billing.CreditInvoice{Invoice: k.do(extraInvoice("10")), WriteOff: true, Day: "2024-05-02"})
+	k.do(banking.EnterBankLine{Account: "Current", Amount: "11.90", Other: "Elm", Day: "2024-07-02"})
+	k.do(orders.WithdrawInvoice{Invoice: lost})
 	k.wantBilled("May", k.taxOf("2024-05", "invoice"), "[{19 -10.00 -1.90 -11.90}] []")
 	k.wantBilled("July", k.taxOf("2024-07", "invoice"), "[{19 10.00 1.90 11.90}] []")
 }
@@ -413,9 +420,9 @@ func TestWithholdingsAndDepositsBearNoTax(t *testing.T) {
 	const want = "[] [{19 200.00 38.00 238.00}]"
 	k.receiveAs("2024-02-05", "-192", "rent", "accruals=-46", "19%")
 	k.receiveAs("2024-03-05", "-288", "rent", "deposits-paid=50", "19%")
-	k.do(wish.BookInvoice{Party: "Hall", New: true, Unit: "euro", Total: "238", Day: "2024-04-05", Number: new("7"),
+	k.do(orders.BookInvoice{Party: "Hall", New: true, Unit: "euro", Total: "238", Day: "2024-04-05", Number: new("7"),
 		Category: new("rent"), Tax: new("19")})
-	k.do(wish.BookInvoice{Party: "Hall", Total: "-46", Day: "2024-04-06", Reduces: new("7"), Category: new("accruals")})
+	k.do(orders.BookInvoice{Party: "Hall", Total: "-46", Day: "2024-04-06", Reduces: new("7"), Category: new("accruals")})
 	k.approveCosts()
 	for _, month := range []string{"2024-02", "2024-03", "2024-04"} {
 		k.wantBilled(month, k.taxOf(month, "invoice"), want)

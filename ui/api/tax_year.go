@@ -6,6 +6,7 @@ import (
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/year"
 	"coop/node/format/sheet"
+	"coop/node/service/tax"
 )
 
 // taxByQuarter returns the tax reports of a year's calendar quarters as one table. Its last rows lead from their tax on
@@ -16,7 +17,7 @@ func (w yearWriter) taxByQuarter() (sheet.Tab, bool) {
 		return sheet.Tab{}, false
 	}
 	t := tablesIn(w.pr.speaker.Language)
-	books := w.pr.NewTaxBooks(w.unit)
+	books := tax.NewTaxBooks(w.pr.View, w.unit)
 	days := invoice.ReturnDays{Unit: w.unit, ByPayment: books.UsesPaymentDays()}
 	tab := t.table(reason.New("tax/quarters"), reason.New("tax/quarter"), describeTaxBasis(taxBasis(days)),
 		reason.New("report/tax-rate"), reason.New("report/net"), reason.New("report/tax"), reason.New("report/gross"))

@@ -5,8 +5,9 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
+	"coop/node/view"
 )
 
 type (
@@ -60,19 +61,19 @@ type (
 )
 
 func listTellers(pr *Presenter, _ Nothing) (TellersResponse, error) {
-	advice := pr.Advice()
+	advice := tellers.Advice(pr.View)
 	if advice == nil {
-		advice = pr.Stuck()
+		advice = tellers.Stuck(pr.View)
 	}
 	return TellersResponse{
-		pr.tellers(), pr.Needs(), pr.State.Provisional(), pr.localize(advice), pr.tellerReplacements(),
+		pr.tellers(), peers.Needs(pr.View), pr.State.Provisional(), pr.localize(advice), pr.tellerReplacements(),
 	}, nil
 }
 
 // tellerReplacements returns the forced changes of tellers that took effect, in order.
 func (pr *Presenter) tellerReplacements() []ForcedChange {
 	out := []ForcedChange{}
-	for _, r := range desk.ForcedChanges(pr.State) {
+	for _, r := range tellers.ForcedChanges(pr.State) {
 		out = append(out, ForcedChange{
 			ID: r.Record, Author: pr.seat(r.Device).Member, Tellers: pr.seats(r.Tellers), Signed: pr.whos(r.Signers),
 			After: r.After, Took: nonNil(r.Took),
@@ -90,20 +91,20 @@ func (pr *Presenter) seats(keys []record.Key) []Seat {
 	return convertAll(keys, pr.seat)
 }
 
-func (s *Server) replaceTellers(ctx context.Context, q wish.ReplaceTellers) (ReseatResponse, error) {
+func (s *Server) replaceTellers(ctx context.Context, q tellers.ReplaceTellers) (ReseatResponse, error) {
 	return s.runTellerReplacement(ctx, q)
 }
 
-func (s *Server) signForcedChange(ctx context.Context, q wish.SignForcedChange) (ReseatResponse, error) {
+func (s *Server) signForcedChange(ctx context.Context, q tellers.SignForcedChange) (ReseatResponse, error) {
 	return s.runTellerReplacement(ctx, q)
 }
 
-func (s *Server) runTellerReplacement(ctx context.Context, q wish.ForcedChangeStep) (out ReseatResponse, _ error) {
+func (s *Server) runTellerReplacement(ctx context.Context, q tellers.ForcedChangeStep) (out ReseatResponse, _ error) {
 	made, err := s.node.ForceChange(ctx, q)
 	if err != nil {
 		return out, err
 	}
-	err = s.node.Read(ctx, func(v *desk.View) {
+	err = s.node.Read(ctx, func(v *view.View) {
 		pr := s.presenterOf(v)
 		out = ReseatResponse{
 			ID: idOf(made.ID), File: made.File, Tellers: pr.seats(made.Tellers), Signed: pr.whos(made.Signed),
@@ -116,7 +117,7 @@ func (s *Server) runTellerReplacement(ctx context.Context, q wish.ForcedChangeSt
 // tellers returns the tellers according to the committed state.
 func (pr *Presenter) tellers() []Teller {
 	out := []Teller{}
-	for _, t := range pr.Tellers() {
+	for _, t := range tellers.Tellers(pr.View) {
 		at := Teller{Member: pr.who(t.Device.Member), Device: t.Device.Name, Here: t.Here, Connected: t.Connected,
 			Reached: t.Reached}
 		if !t.Wrote.IsZero() {

@@ -6,8 +6,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/tellers"
+	"coop/node/view"
 )
 
 // ReversalsRoute lists what this computer had shown as confirmed before the tellers' log was rewritten.
@@ -15,7 +16,7 @@ var ReversalsRoute = query(listReversals, Route[Nothing, ReversalsResponse]{Path
 	Does: "list the payments and decisions that lost their confirmation on this computer"})
 
 var tellerCommands = []CommandSpec{
-	declareCommand[wish.RepeatProposal]("repeat-proposal", "propose a decision again that was lost in a reversal"),
+	declareCommand[decide.RepeatProposal]("repeat-proposal", "propose a decision again that was lost in a reversal"),
 }
 
 type (
@@ -67,20 +68,22 @@ type (
 )
 
 func listReversals(pr *Presenter, _ Nothing) (ReversalsResponse, error) {
-	return ReversalsResponse{convertAll(pr.CurrentReversals(), pr.reversal), pr.seats(pr.UndoneTellers())}, nil
+	return ReversalsResponse{
+		convertAll(tellers.CurrentReversals(pr.View), pr.reversal), pr.seats(tellers.UndoneTellers(pr.View)),
+	}, nil
 }
 
-func (pr *Presenter) reversal(r desk.Reversal) Reversal {
+func (pr *Presenter) reversal(r view.Reversal) Reversal {
 	out := Reversal{Time: time.UnixMilli(r.Time).UTC(), What: pr.localize(r.Summary()), Count: r.Count,
 		Payments: []RevertedPayment{}, Decisions: []RevertedDecision{}, Rejected: []RevertedRecord{}}
-	for i, fate := range pr.PaymentFates(r) {
-		if p := r.Payments[i]; fate != desk.FateConfirmed && pr.SeesTrade(p.From, p.To) {
+	for i, fate := range tellers.PaymentFates(pr.View, r) {
+		if p := r.Payments[i]; fate != tellers.FateConfirmed && pr.SeesTrade(p.From, p.To) {
 			out.Payments = append(out.Payments, pr.revertedPayment(p, fate))
 		}
 	}
 	listed := map[record.ID]bool{}
 	for _, p := range r.Decisions {
-		if fate := pr.DecisionFate(r, p); fate != desk.FateConfirmed {
+		if fate := tellers.DecisionFate(pr.View, r, p); fate != tellers.FateConfirmed {
 			out.Decisions, listed[p.ID] = append(out.Decisions, pr.revertedDecision(p, fate)), true
 		}
 	}
@@ -91,13 +94,13 @@ func (pr *Presenter) reversal(r desk.Reversal) Reversal {
 		ref, _ := pr.Coop.History().Find(id)
 		if author := pr.who(pr.Coop.History().At(ref).Owner).ID; pr.SeesTrade(author) {
 			what := reason.New("reversal/other", author, pr.Says(pr.Load(ref)))
-			out.Rejected = append(out.Rejected, pr.revertedRecord(id, what, desk.FateLost))
+			out.Rejected = append(out.Rejected, pr.revertedRecord(id, what, tellers.FateLost))
 		}
 	}
 	return out
 }
 
-func (pr *Presenter) revertedRecord(id record.ID, what *reason.Reason, fate desk.Fate) RevertedRecord {
+func (pr *Presenter) revertedRecord(id record.ID, what *reason.Reason, fate tellers.Fate) RevertedRecord {
 	out := RevertedRecord{ID: id, What: pr.localize(what), Fate: string(fate)}
 	// A reason can name someone else's balance.
 	if p, rejected := pr.State.Problem(id); rejected && pr.SeesAll() && pr.Discretion() == "" {
@@ -108,8 +111,8 @@ func (pr *Presenter) revertedRecord(id record.ID, what *reason.Reason, fate desk
 
 // revertedPayment offers a repair only for a payment that a member signed. Any other follows from an order, a deal or
 // the like, and is repeated there.
-func (pr *Presenter) revertedPayment(p desk.RevertedPayment, fate desk.Fate) RevertedPayment {
-	out := RevertedPayment{RevertedRecord: pr.revertedRecord(p.ID, p.DescribeRevertedPayment(fate), fate),
+func (pr *Presenter) revertedPayment(p view.RevertedPayment, fate tellers.Fate) RevertedPayment {
+	out := RevertedPayment{RevertedRecord: pr.revertedRecord(p.ID, tellers.DescribeRevertedPayment(p, fate), fate),
 		From: pr.who(p.From),
 		To:   pr.who(p.To), Amount: pr.amount(p.Amount, p.Unit), Unit: p.Unit}
 	ref, signed := pr.Coop.History().Find(p.ID)
@@ -120,18 +123,18 @@ func (pr *Presenter) revertedPayment(p desk.RevertedPayment, fate desk.Fate) Rev
 	if r := pr.Load(ref); r.Kind == ledger.KindTransfer && record.Unmarshal(r.Body, &body) == nil {
 		out.Note = body.Note
 	}
-	if fate == desk.FateLost && pr.State.People.Members.Has(p.From) {
+	if fate == tellers.FateLost && pr.State.People.Members.Has(p.From) {
 		out.Repair = map[record.ID]string{p.From: "pay", p.To: "request"}[pr.Me.ID]
 	}
 	return out
 }
 
-func (pr *Presenter) revertedDecision(p desk.RevertedDecision, fate desk.Fate) RevertedDecision {
-	out := RevertedDecision{RevertedRecord: pr.revertedRecord(p.ID, p.DescribeRevertedDecision(fate), fate),
+func (pr *Presenter) revertedDecision(p view.RevertedDecision, fate tellers.Fate) RevertedDecision {
+	out := RevertedDecision{RevertedRecord: pr.revertedRecord(p.ID, tellers.DescribeRevertedDecision(p, fate), fate),
 		Title:  p.Body.Title,
 		Status: string(p.Status), Effects: convertAll(p.Body.Effects, pr.effect),
 		Exists: pr.State.Proposals.Proposals.Has(p.ID)}
-	if fate == desk.FateLost && pr.Me.Full() {
+	if fate == tellers.FateLost && pr.Me.Full() {
 		out.Repair = "repeat-proposal"
 	}
 	return out

@@ -5,7 +5,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
+	"coop/node/service/orders"
+	"coop/node/view"
 )
 
 type (
@@ -54,7 +55,7 @@ func (pr *Presenter) item(id record.ID) *Item {
 	}
 	for _, r := range pr.Requests {
 		if r.ID == id {
-			return &Item{Kind: "request", ID: id, Title: desk.SaleReference(id)}
+			return &Item{Kind: "request", ID: id, Title: view.SaleReference(id)}
 		}
 	}
 	return nil
@@ -72,5 +73,5 @@ func (pr *Presenter) cause(p ledger.Payment) *Cause {
 			said.Text = pr.speaker.Text(*levy)
 		}
 	}
-	return &Cause{Label: label, What: said, About: pr.item(p.For), Goods: optionalList(pr.GoodsPaidFor(p))}
+	return &Cause{Label: label, What: said, About: pr.item(p.For), Goods: optionalList(orders.GoodsPaidFor(pr.View, p))}
 }

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // timeRange is a half-open interval in Unix milliseconds.
@@ -36,6 +36,6 @@ func parseTimeRange(from, to string) (p timeRange, err error) {
 
 // dayRange returns the local day that contains at.
 func dayRange(at time.Time) timeRange {
-	begins := desk.LocalDay(at)
+	begins := view.LocalDay(at)
 	return timeRange{from: begins.UnixMilli(), to: parse.NextDay(begins).UnixMilli()}
 }

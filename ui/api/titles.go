@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -156,7 +156,7 @@ func (pr *Presenter) isCommandLineTitle(p proposal.Proposal) bool {
 	}
 	var names []string
 	for _, id := range last.Members {
-		names = append(names, desk.NameOf(pr.State, id))
+		names = append(names, view.NameOf(pr.State, id))
 	}
 	if len(names) == 1 {
 		return p.Title == fmt.Sprintf("Make %s a member", names[0])

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/computer"
 )
 
 type (
@@ -70,7 +70,7 @@ type (
 )
 
 func listTroubles(pr *Presenter, _ Nothing) (TroublesResponse, error) {
-	found, of := pr.Troubles()
+	found, of := computer.Troubles(pr.View)
 	out := TroublesResponse{Troubles: []Trouble{}, Total: of, Costly: countCostly(found), Peers: []Event{}}
 	out.Attention = of - countHarmless(found)
 	out.Troubles = appendEach(out.Troubles, found, pr.trouble)
@@ -83,7 +83,7 @@ func listTroubles(pr *Presenter, _ Nothing) (TroublesResponse, error) {
 }
 
 // countCostly counts the reports in which someone lost something.
-func countCostly(all []desk.Trouble) (n int) {
+func countCostly(all []computer.Trouble) (n int) {
 	for _, t := range all {
 		if t.Costs {
 			n++
@@ -93,7 +93,7 @@ func countCostly(all []desk.Trouble) (n int) {
 }
 
 // countHarmless counts the reports that need no action.
-func countHarmless(all []desk.Trouble) (n int) {
+func countHarmless(all []computer.Trouble) (n int) {
 	for _, t := range all {
 		if t.Harmless {
 			n++
@@ -103,26 +103,26 @@ func countHarmless(all []desk.Trouble) (n int) {
 }
 
 func getTrouble(pr *Presenter, q IDRequest) (Trouble, error) {
-	t, err := pr.FindTrouble(q.ID)
+	t, err := computer.FindTrouble(pr.View, q.ID)
 	if err != nil {
 		return Trouble{}, err
 	}
 	out := pr.trouble(t)
-	for _, s := range pr.SignedRecord(t.Evidence) {
+	for _, s := range computer.SignedRecord(pr.View, t.Evidence) {
 		e := pr.signedRecord(s)
 		if t.Kind == coop.TroubleLate {
 			e.Problem = pr.localize(reason.New("trouble/after-decision")) // it is valid, but not counted
 		}
 		out.Evidence = append(out.Evidence, e)
 	}
-	out.Others = appendEach(out.Others, pr.SignedRecord(t.Others), pr.signedRecord)
+	out.Others = appendEach(out.Others, computer.SignedRecord(pr.View, t.Others), pr.signedRecord)
 	for _, f := range t.Fields {
 		out.Fields = append(out.Fields, Mismatch{f.Field, f.Here, f.There})
 	}
 	return out, nil
 }
 
-func (pr *Presenter) trouble(t desk.Trouble) Trouble {
+func (pr *Presenter) trouble(t computer.Trouble) Trouble {
 	out := Trouble{ID: t.ID, Kind: string(t.Kind), Time: t.Time.UTC(), Committed: t.Committed,
 		Reason: pr.describeRejection(t.Reason), More: t.More, Harmless: t.Harmless}
 	if t.Device != (record.Key{}) { // a software fault has no device
@@ -132,7 +132,7 @@ func (pr *Presenter) trouble(t desk.Trouble) Trouble {
 		who := pr.who(t.Person) // also if the device was never added for them
 		out.Member = &who
 	}
-	what, means, do := pr.Explain(t)
+	what, means, do := computer.Explain(pr.View, t)
 	out.What, out.Means, out.Do = pr.localize(what), pr.localize(means), pr.localize(do)
 	return out
 }
@@ -147,7 +147,7 @@ func (pr *Presenter) ownerOf(key record.Key) (*Who, string) {
 	return &who, d.Name
 }
 
-func (pr *Presenter) signedRecord(s desk.Signed) Signed {
+func (pr *Presenter) signedRecord(s computer.Signed) Signed {
 	out := Signed{
 		ID: s.ID, Kind: s.Kind, Key: s.Record.Device, Seq: s.Seq, Time: time.UnixMilli(s.Record.Time).UTC(),
 		Held: s.Held, Batch: s.Batch, Says: pr.localize(pr.Says(s.Record)), Problem: pr.describeRejection(s.Problem),

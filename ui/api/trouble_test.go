@@ -11,8 +11,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -26,16 +26,16 @@ func TestLateVoteIsShownWithProof(t *testing.T) {
 			t.Errorf("before there is trouble: %+v", out)
 		}
 	}
-	id := ana.do(t, wish.OpenProposal{Title: "Bo keeps the books", Effects: []string{"office:Bo,treasurer"}})
+	id := ana.do(t, decide.OpenProposal{Title: "Bo keeps the books", Effects: []string{"office:Bo,treasurer"}})
 	nodetest.AwaitSame(ana.House, bo.House)
 	street.Part(bo.House)
-	ana.do(t, wish.Vote{Proposal: id, Option: "no"})
-	late := bo.do(t, wish.Vote{Proposal: id, Option: "no", Reason: "Oh"})
+	ana.do(t, decide.Vote{Proposal: id, Option: "no"})
+	late := bo.do(t, decide.Vote{Proposal: id, Option: "no", Reason: "Oh"})
 	street.Meet(ana.House, bo.House)
 	nodetest.AwaitSame(ana.House, bo.House)
 	ana.Garbage(ana.See().Peers[0].Session, errors.New("noise"))
-	ana.Await("what a peer did", func(v *desk.View) bool {
-		return slices.ContainsFunc(v.Events, func(e desk.Event) bool { return e.Trouble })
+	ana.Await("what a peer did", func(v *view.View) bool {
+		return slices.ContainsFunc(v.Events, func(e view.Event) bool { return e.Trouble })
 	})
 	out := ask(t, ana, api.TroublesRoute, none)
 	if len(out.Peers) != 1 || !strings.Contains(out.Peers[0].What.Text, "Bo") || !strings.Contains(out.Peers[0].What.Text, "noise") {

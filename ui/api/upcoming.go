@@ -1,6 +1,10 @@
 package api
 
-import "time"
+import (
+	"time"
+
+	"coop/node/service"
+)
 
 type (
 	// UpcomingDate is a deadline or an appointment of the user's.
@@ -18,7 +22,7 @@ type (
 
 func listUpcoming(pr *Presenter, _ Nothing) (UpcomingResponse, error) {
 	out := UpcomingResponse{[]UpcomingDate{}}
-	for _, d := range pr.Upcoming() {
+	for _, d := range service.Upcoming(pr.View) {
 		about := &Item{Kind: d.About.Kind, ID: d.About.ID, Title: d.About.Title}
 		if p, ok := pr.State.Proposals.Proposals.Get(about.ID); ok {
 			about.Title = pr.DisplayTitle(p)

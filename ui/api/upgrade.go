@@ -1,6 +1,9 @@
 package api
 
-import "coop/crdt/rules/proposal"
+import (
+	"coop/crdt/rules/proposal"
+	"coop/node/service/computer"
+)
 
 // Upgrade says what adopting a version of the rules would change for this co-op.
 type Upgrade struct {
@@ -18,9 +21,9 @@ func describeUpgrade(pr *Presenter, e proposal.Effect) *Upgrade {
 	}
 	return &Upgrade{
 		From:     pr.State.People.Rules,
-		Warnings: nonNil(appendEach(nil, pr.UpgradeWarnings(e.Amount), pr.localize)),
-		Changes:  nonNil(appendEach(nil, pr.UpgradeChanges(e.Amount), pr.localize)),
+		Warnings: nonNil(appendEach(nil, computer.UpgradeWarnings(pr.View, e.Amount), pr.localize)),
+		Changes:  nonNil(appendEach(nil, computer.UpgradeChanges(pr.View, e.Amount), pr.localize)),
 
-		LockedOut: pr.localize(pr.LockedOutBy(e.Amount)),
+		LockedOut: pr.localize(computer.LockedOutBy(pr.View, e.Amount)),
 	}
 }

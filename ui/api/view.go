@@ -11,19 +11,21 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/internal/alphabet"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
-// Presenter builds API responses from one snapshot of the node. See [desk.View].
+// Presenter builds API responses from one snapshot of the node. See [view.View].
 //
 // A method belongs here if it builds a type of this package or needs the reader's language. One that only derives
 // facts belongs to the desk, or to internal/facts if no other package needs it. A file's format has its own package
 // in internal.
 type Presenter struct {
-	*desk.View
+	*view.View
 	Nouns   map[string]words.Nouns // the co-op's own nouns for its units and concepts, see [words.Language.Calling]
-	labels  *desk.Labels
+	labels  *view.Labels
 	speaker words.Speaker
 
 	language      *words.Language                   // the language of the speaker, without the co-op's own nouns
@@ -33,7 +35,7 @@ type Presenter struct {
 }
 
 // NewPresenter returns a view of d that words messages with speaker. It is valid for as long as d is.
-func NewPresenter(v *desk.View, speaker words.Speaker) *Presenter {
+func NewPresenter(v *view.View, speaker words.Speaker) *Presenter {
 	pr := &Presenter{View: v, speaker: speaker, language: speaker.Language}
 	if v.State != nil {
 		pr.Nouns = nounsOf(v.State.People)
@@ -56,7 +58,7 @@ func NewPresenter(v *desk.View, speaker words.Speaker) *Presenter {
 	return pr
 }
 
-func (s *Server) presenterOf(v *desk.View) *Presenter {
+func (s *Server) presenterOf(v *view.View) *Presenter {
 	speaker := s.plainSpeaker
 	if !s.process.ForPages {
 		return NewPresenter(v, speaker)
@@ -69,7 +71,7 @@ func (s *Server) presenterOf(v *desk.View) *Presenter {
 }
 
 // coopSpeaker returns a speaker that uses the co-op's names and units.
-func coopSpeaker(v *desk.View, labels *desk.Labels, out words.Speaker) words.Speaker {
+func coopSpeaker(v *view.View, labels *view.Labels, out words.Speaker) words.Speaker {
 	s, language := v.State, out.Language
 	out.Now = v.Now
 	out.Name = func(id record.ID) string { return nameOf(v, labels, language, id) }
@@ -80,7 +82,7 @@ func coopSpeaker(v *desk.View, labels *desk.Labels, out words.Speaker) words.Spe
 		}
 		return deviceName(v, labels, language, key)
 	}
-	out.Remedy = v.Remedy
+	out.Remedy = func(r reason.Reason) *reason.Reason { return service.Remedy(v, r) }
 	if out.Screen == nil {
 		out.Screen = messageScreen(v)
 	}
@@ -89,13 +91,13 @@ func coopSpeaker(v *desk.View, labels *desk.Labels, out words.Speaker) words.Spe
 		return ledger.FormatAmount(a.N, u)
 	}
 	out.Amount = func(a reason.Amount) string { return language.Amount(out.Decimals(a), a.Unit) }
-	out.Own = func(key record.Key) string { return desk.TypedDevice(s.People, key) }
+	out.Own = func(key record.Key) string { return view.TypedDevice(s.People, key) }
 	out.Typed = func(a reason.Arg) string {
 		switch a.Kind {
 		case reason.KindID:
-			return desk.Typed(s, a.ID())
+			return view.Typed(s, a.ID())
 		case reason.KindKey:
-			return desk.TypedSeat(s, a.Key())
+			return view.TypedSeat(s, a.Key())
 		}
 		return a.String()
 	}
@@ -120,7 +122,7 @@ func nounsOf(people *member.State) map[string]words.Nouns {
 }
 
 // nameOf returns the name of a person, or the quoted title of a proposal, a listing or a [Item].
-func nameOf(v *desk.View, labels *desk.Labels, language *words.Language, id record.ID) string {
+func nameOf(v *view.View, labels *view.Labels, language *words.Language, id record.ID) string {
 	s := v.State
 	if s.People.Members.Has(id) {
 		return labels.Name(id)
@@ -139,7 +141,7 @@ func nameOf(v *desk.View, labels *desk.Labels, language *words.Language, id reco
 
 // deviceName returns how a sentence names a device: "your desk" for one of the user's, "Bo's desk" if Bo has several,
 // and otherwise "Bo".
-func deviceName(v *desk.View, labels *desk.Labels, language *words.Language, key record.Key) string {
+func deviceName(v *view.View, labels *view.Labels, language *words.Language, key record.Key) string {
 	device, ok := v.State.People.Devices.Get(key)
 	if !ok {
 		return key.Short()
@@ -165,10 +167,10 @@ func (pr *Presenter) pendingReason(id record.ID) *Localized {
 	if pr.State.InLog(id) {
 		return nil
 	}
-	return pr.localize(pr.WaitsFor(id))
+	return pr.localize(tellers.WaitsFor(pr.View, id))
 }
 
-// name returns the display name of a person or the treasury. See [desk.Labels].
+// name returns the display name of a person or the treasury. See [view.Labels].
 func (pr *Presenter) name(id record.ID) string { return pr.labels.Of(id) }
 
 // Who identifies a person or the treasury. Names are not unique, so programs must use the ID.
@@ -271,8 +273,8 @@ func idOf(id record.ID) *record.ID {
 }
 
 // readKnown calls read on the event loop, provided that the user belongs to a co-op.
-func (s *Server) readKnown(ctx context.Context, read func(*desk.View) error) (err error) {
-	asked := s.node.Read(ctx, func(v *desk.View) {
+func (s *Server) readKnown(ctx context.Context, read func(*view.View) error) (err error) {
+	asked := s.node.Read(ctx, func(v *view.View) {
 		if v.State == nil || !v.Known {
 			err = v.NotIn
 		} else {

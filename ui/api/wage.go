@@ -12,7 +12,12 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/wage"
-	"coop/node/desk"
+	"coop/node/service/billing"
+	"coop/node/service/debts"
+	"coop/node/service/payroll"
+	"coop/node/service/work"
+	"coop/node/service/years"
+	"coop/node/view"
 )
 
 type (
@@ -117,18 +122,18 @@ func listWages(pr *Presenter, _ Nothing) (WagesResponse, error) {
 	out := WagesResponse{Months: []PayMonth{}, Rates: pr.payRates(), Advances: []PayAdvance{},
 		Workers:  pr.PaidWorkers(),
 		MayEnter: pr.Me.Holds(member.Treasurer)}
-	for i, m := range pr.PayMonths() {
+	for i, m := range payroll.PayMonths(pr.View) {
 		l, entered := s.Wages.Latest(wage.ListID(m))
 		if !entered {
-			l = pr.NewPayList(m).List
+			l = payroll.NewPayList(pr.View, m).List
 		}
 		if entered || len(l.Slips) > 0 || i == 0 {
 			out.Months = append(out.Months, pr.payMonth(l))
 		}
 	}
 	for _, who := range out.Workers {
-		for _, unit := range desk.Units(s) {
-			if n := desk.AdvanceOf(s, who.ID, unit); n > 0 {
+		for _, unit := range view.Units(s) {
+			if n := payroll.AdvanceOf(s, who.ID, unit); n > 0 {
 				out.Advances = append(out.Advances, PayAdvance{who, pr.amount(n, unit), unit})
 			}
 		}
@@ -150,7 +155,7 @@ func (pr *Presenter) PaidWorkers() []Who {
 
 // wageTransfers returns what the committed pay lists still call for.
 func (pr *Presenter) wageTransfers() (all []Unpaid) {
-	for _, u := range desk.UnpaidWages(pr.State) {
+	for _, u := range debts.UnpaidWages(pr.State) {
 		if debt, _ := pr.State.Committed.Wages.Debts.Get(u.ID); u.Left < 0 && debt.Amount == -u.Total {
 			all = append(all, pr.unpaid(u))
 		}
@@ -180,7 +185,7 @@ func (pr *Presenter) payMonth(l wage.List) PayMonth {
 	for _, slip := range l.Slips {
 		cost += slip.Gross + slip.Employer
 	}
-	out := PayMonth{l.ID(), desk.MonthName(l.Month()), "draft", l.Unit, pr.amount(cost, l.Unit), false}
+	out := PayMonth{l.ID(), view.MonthName(l.Month()), "draft", l.Unit, pr.amount(cost, l.Unit), false}
 	if l.Second != (record.ID{}) {
 		committed, _ := pr.State.Committed.Wages.Booked.Get(l.ID())
 		out.Status, out.Committed = "booked", committed.Record == l.Record
@@ -191,7 +196,7 @@ func (pr *Presenter) payMonth(l wage.List) PayMonth {
 }
 
 func getPayList(pr *Presenter, q PayListRequest) (PayListResponse, error) {
-	l, err := pr.FindPayList(q.Month)
+	l, err := payroll.FindPayList(pr.View, q.Month)
 	if err != nil {
 		return PayListResponse{}, err
 	}
@@ -219,7 +224,7 @@ func getPayList(pr *Presenter, q PayListRequest) (PayListResponse, error) {
 		})
 		out.Replaces, _ = pr.paySlips(l)
 	}
-	if late := pr.LateWarning(l.Day); late != nil && out.Status != "booked" {
+	if late := years.LateWarning(pr.View, l.Day); late != nil && out.Status != "booked" {
 		out.Warnings = append(out.Warnings, pr.localize(late))
 	}
 	return out, nil
@@ -235,9 +240,9 @@ func hasSecondSigner(people *member.State, l wage.List) bool {
 }
 
 // wageLeft returns what is still to be transferred to a worker or, for the zero ID, of the deductions.
-func (pr *Presenter) wageLeft(l desk.PayList, worker record.ID) int64 {
+func (pr *Presenter) wageLeft(l payroll.PayList, worker record.ID) int64 {
 	id := wage.DebtID(l.ID(), worker)
-	for _, o := range desk.OwedCacheOf(pr.View).In(pr.State,
+	for _, o := range debts.OwedCacheOf(pr.View).In(pr.State,
 		ledger.AccountKey{Unit: l.Unit, Owner: wage.AccountID(worker)}) {
 		if o.Cause == id {
 			return o.Left
@@ -247,7 +252,7 @@ func (pr *Presenter) wageLeft(l desk.PayList, worker record.ID) int64 {
 }
 
 // wagePaid is like [Presenter.wageLeft], for what has been transferred.
-func (pr *Presenter) wagePaid(l desk.PayList, worker record.ID) int64 {
+func (pr *Presenter) wagePaid(l payroll.PayList, worker record.ID) int64 {
 	debt, _ := pr.State.Wages.Debts.Get(wage.DebtID(l.ID(), worker))
 	return max(0, debt.Amount-pr.wageLeft(l, worker))
 }
@@ -255,7 +260,7 @@ func (pr *Presenter) wagePaid(l desk.PayList, worker record.ID) int64 {
 // paySums holds [PayFigures] as numbers.
 type paySums struct{ minutes, leave, sick, earlier, earned, gross, net, employer, advance, left, paid, due int64 }
 
-func (x *paySums) add(slip wage.Slip, w desk.Work, left, paid int64) {
+func (x *paySums) add(slip wage.Slip, w payroll.Work, left, paid int64) {
 	*x = paySums{
 		x.minutes + w.Minutes, x.leave + w.Leave, x.sick + w.Sick, x.earlier + w.Earlier, x.earned + w.Earned,
 		x.gross + slip.Gross, x.net + slip.Net, x.employer + slip.Employer, x.advance + slip.Advance, x.left + left,
@@ -263,7 +268,7 @@ func (x *paySums) add(slip wage.Slip, w desk.Work, left, paid int64) {
 	}
 }
 
-func (pr *Presenter) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
+func (pr *Presenter) paySlips(l payroll.PayList) ([]PaySlip, PayFigures) {
 	all, total := []PaySlip{}, paySums{}
 	for _, slip := range l.Slips {
 		row := paySums{}
@@ -291,9 +296,9 @@ func (pr *Presenter) paySlips(l desk.PayList) ([]PaySlip, PayFigures) {
 }
 
 // payWeeks takes the days of the list's month from a slip's work, so that later corrections cannot contradict it.
-func (pr *Presenter) payWeeks(l desk.PayList, worker record.ID, work desk.Work) (all []PayWeek) {
+func (pr *Presenter) payWeeks(l payroll.PayList, worker record.ID, work payroll.Work) (all []PayWeek) {
 	sheet, acts := &pr.State.Hours, pr.State.People.Acts
-	first, last := desk.MonthAround(l.Day)
+	first, last := billing.MonthAround(l.Day)
 	listed := map[bank.Day]int64{}
 	for _, item := range work.Items {
 		if e, _ := sheet.Entries.Get(item.Entry); !sheet.PurposeOf(e).Kind.Absent() {
@@ -317,11 +322,11 @@ func (pr *Presenter) payWeeks(l desk.PayList, worker record.ID, work desk.Work) 
 }
 
 // payFigures formats the figures of a worker or, for the zero ID, the totals.
-func (pr *Presenter) payFigures(l desk.PayList, worker record.ID, x paySums) PayFigures {
+func (pr *Presenter) payFigures(l payroll.PayList, worker record.ID, x paySums) PayFigures {
 	sum := func(n int64) string { return pr.amount(n, l.Unit) }
 	signed := func(minutes int64) Worked {
 		if minutes < 0 {
-			return Worked{minutes, "-" + desk.FormatMinutes(-minutes)}
+			return Worked{minutes, "-" + work.FormatMinutes(-minutes)}
 		}
 		return worked(minutes)
 	}
@@ -343,7 +348,7 @@ func (pr *Presenter) payFigures(l desk.PayList, worker record.ID, x paySums) Pay
 func (pr *Presenter) warnOfWages(out *CommandResult) {
 	for _, l := range pr.State.Wages.Waiting.All() {
 		if l.Record == out.ID {
-			out.Warnings = appendEach(out.Warnings, pr.NewPayList(l.Month()).Doubts(), pr.localize)
+			out.Warnings = appendEach(out.Warnings, payroll.NewPayList(pr.View, l.Month()).Doubts(), pr.localize)
 		}
 	}
 }

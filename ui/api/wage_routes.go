@@ -1,13 +1,13 @@
 package api
 
-import "coop/node/wish"
+import "coop/node/service/payroll"
 
 // wageCommands lists the commands for workers' pay.
 var wageCommands = []CommandSpec{
-	declareCommand[wish.ProposePayRate]("propose-pay-rate", "propose a rate of pay"),
-	declareCommand[wish.EnterWages]("enter-wages", "enter, correct or cancel a month's pay list"),
-	declareCommand[wish.ReviewWages]("review-wages", "sign or discard a month's waiting pay list"),
-	declareCommand[wish.AdvanceWage]("advance-wage", "record an advance on a worker's pay"),
+	declareCommand[payroll.ProposePayRate]("propose-pay-rate", "propose a rate of pay"),
+	declareCommand[payroll.EnterWages]("enter-wages", "enter, correct or cancel a month's pay list"),
+	declareCommand[payroll.ReviewWages]("review-wages", "sign or discard a month's waiting pay list"),
+	declareCommand[payroll.AdvanceWage]("advance-wage", "record an advance on a worker's pay"),
 }
 
 // The endpoints for workers' pay.

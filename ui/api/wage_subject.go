@@ -7,8 +7,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/wage"
-	"coop/node/desk"
 	"coop/node/format/sheet"
+	"coop/node/service/payroll"
+	"coop/node/view"
 	"coop/ui/words"
 )
 
@@ -36,12 +37,12 @@ type wageRow struct {
 func wageRows(pr *Presenter, p *rowPage) error {
 	rank := func(l wage.List) int64 { return int64(l.Day) }
 	return eachInPage(p, pr.State.Wages.Booked, rank, func(_ record.ID, booked wage.List) error {
-		l := pr.NewPayList(booked.Month())
+		l := payroll.NewPayList(pr.View, booked.Month())
 		l.List = booked
 		slips, _ := pr.paySlips(l)
 		for _, slip := range slips {
 			slip.Credit = ""
-			p.add(wageRow{desk.MonthName(l.Month()), l.Unit, []Who{pr.who(l.By), pr.who(l.Second)}, slip})
+			p.add(wageRow{view.MonthName(l.Month()), l.Unit, []Who{pr.who(l.By), pr.who(l.Second)}, slip})
 		}
 		return nil
 	})

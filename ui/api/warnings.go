@@ -2,7 +2,14 @@ package api
 
 import (
 	"coop/crdt/reason"
-	"coop/ui/api/internal/facts"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/networks"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/service/tax"
+	"coop/node/service/years"
 )
 
 // addWarnings says what is doubtful or unfinished about a command that succeeded.
@@ -11,12 +18,12 @@ func (pr *Presenter) addWarnings(out *CommandResult) {
 		if excess := describeExcess(pr, p); excess != nil {
 			out.Warnings = append(out.Warnings, excess)
 		}
-		out.Warnings = appendEach(out.Warnings, facts.Cautions(pr.View, p), pr.localize)
+		out.Warnings = appendEach(out.Warnings, service.Cautions(pr.View, p), pr.localize)
 		poll := pr.State.Proposals.PollOf(p.ID)
 		if says, most := pr.describeLeftOut(p, poll); most && poll.Declared.Applies {
 			out.Warnings = append(out.Warnings, says)
 		}
-		if slow := pr.SlowVoters(p, poll); slow != nil {
+		if slow := peers.SlowVoters(pr.View, p, poll); slow != nil {
 			out.Warnings = append(out.Warnings, pr.localize(slow))
 		}
 		for _, e := range p.Effects {
@@ -28,32 +35,32 @@ func (pr *Presenter) addWarnings(out *CommandResult) {
 	pr.warnOfWages(out)
 	pr.warnOfCreditNote(out)
 	if in, ok := pr.State.Invoices.Invoices.Get(out.ID); ok {
-		if doubt := pr.InvoiceDoubt(in, true); doubt != nil {
+		if doubt := orders.InvoiceDoubt(pr.View, in, true); doubt != nil {
 			out.Warnings = append(out.Warnings, pr.localize(doubt))
 		}
 	}
 	if b, ok := pr.State.Funds.Bills.Get(out.ID); ok {
-		if doubt := pr.DayWarning(pr.BillDay(b)); doubt != nil {
+		if doubt := payments.DayWarning(pr.View, years.BillDay(pr.View, b)); doubt != nil {
 			out.Warnings = append(out.Warnings, pr.localize(doubt))
 		}
 	}
-	if refused := pr.RefusedApproval(out.ID); refused != nil {
+	if refused := networks.RefusedApproval(pr.View, out.ID); refused != nil {
 		out.Warnings = append(out.Warnings, pr.localize(refused))
 	}
-	if late := pr.PostedLate(out.ID); late != nil {
+	if late := years.PostedLate(pr.View, out.ID); late != nil {
 		out.Warnings = append(out.Warnings, pr.localize(late))
 	}
 	for _, id := range out.IDs {
-		if closed := facts.ChangesClosedTax(pr.View, id); closed != nil {
+		if closed := tax.ChangesClosedTax(pr.View, id); closed != nil {
 			out.Warnings = append(out.Warnings, pr.localize(closed))
 			break
 		}
 	}
 	out.Warnings = append(out.Warnings, pr.workWarnings(out.IDs)...)
-	for _, what := range facts.LossesOf(pr.View, out.ID) {
+	for _, what := range decide.LossesOf(pr.View, out.ID) {
 		out.Warnings = append(out.Warnings, pr.localize(what))
 	}
-	if period, waits := facts.PeriodAwaitingWitness(pr.View, out.ID); waits {
+	if period, waits := payments.PeriodAwaitingWitness(pr.View, out.ID); waits {
 		out.NeedsWitness = true
 		out.Warnings = append(out.Warnings, pr.localize(reason.New("period/needs-witness", uint32(period))))
 	}

@@ -7,32 +7,41 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
-	"coop/ui/api/internal/facts"
+	"coop/node/command"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/messages"
+	"coop/node/service/networks"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/tax"
+	"coop/node/service/years"
+	"coop/node/view"
 )
 
 // doubtIntent says why a valid command may not do what its user meant, or returns nil.
-func (pr *Presenter) doubtIntent(cmd wish.Command) *reason.Reason {
+func (pr *Presenter) doubtIntent(cmd command.Command) *reason.Reason {
 	switch cmd := cmd.(type) {
-	case wish.PostponeItem:
-		if m, err := desk.FindMeeting(pr.State, cmd.Meeting); cmd.Meeting != "" && err == nil &&
-			pr.MeetingEnd(m) < pr.Now.UnixMilli() {
+	case decide.PostponeItem:
+		if m, err := decide.FindMeeting(pr.State, cmd.Meeting); cmd.Meeting != "" && err == nil &&
+			decide.MeetingEnd(pr.View, m) < pr.Now.UnixMilli() {
 			return reason.New("room/moved-to-past", m.Title)
 		}
-	case wish.EnterBankLine:
+	case banking.EnterBankLine:
 		if !cmd.Out && cmd.Categories != nil {
 			return pr.doubtAssetSale(*cmd.Categories)
 		}
-	case wish.AddCatalogueArticle:
+	case orders.AddCatalogueArticle:
 		return doubtPriceBasis(cmd.CatalogueFields)
-	case wish.EditCatalogueArticle:
+	case orders.EditCatalogueArticle:
 		return doubtPriceBasis(cmd.CatalogueFields)
-	case wish.SendMessage:
-		if to, err := desk.FindAccount(pr.State, cmd.To); err == nil {
-			return pr.ReplyWarning(to)
+	case messages.SendMessage:
+		if to, err := view.FindAccount(pr.State, cmd.To); err == nil {
+			return networks.ReplyWarning(pr.View, to)
 		}
-	case wish.CastBallot:
+	case decide.CastBallot:
 		return pr.doubtSharedVote(cmd.Proposal)
 	}
 	return nil
@@ -41,11 +50,11 @@ func (pr *Presenter) doubtIntent(cmd wish.Command) *reason.Reason {
 // doubtAssetSale warns of taxed money that comes in for an asset. The tax report can only guess whether it is a sale.
 func (pr *Presenter) doubtAssetSale(categories []string) *reason.Reason {
 	taxed := slices.ContainsFunc(categories, func(typed string) bool {
-		rate, _ := desk.FindIncludedRate(pr.State, typed)
+		rate, _ := accounts.FindIncludedRate(pr.State, typed)
 		return rate > 0
 	})
 	for _, typed := range categories {
-		if c, rate, _ := desk.FindTaxedCategory(pr.State, typed); c.Kind == category.Asset && (taxed || rate > 0) {
+		if c, rate, _ := accounts.FindTaxedCategory(pr.State, typed); c.Kind == category.Asset && (taxed || rate > 0) {
 			return reason.New("tax/asset-sale")
 		}
 	}
@@ -53,7 +62,7 @@ func (pr *Presenter) doubtAssetSale(categories []string) *reason.Reason {
 }
 
 // doubtPriceBasis warns of a price for a kilogram that was typed together with another weight.
-func doubtPriceBasis(f wish.CatalogueFields) *reason.Reason {
+func doubtPriceBasis(f orders.CatalogueFields) *reason.Reason {
 	if f.Weighed == nil || !*f.Weighed || f.Price == nil || f.Measure == nil {
 		return nil
 	}
@@ -65,40 +74,40 @@ func doubtPriceBasis(f wish.CatalogueFields) *reason.Reason {
 
 // doubtsBefore returns the doubts about a command that only the state before it shows. Afterwards, every slip would
 // equal a payment, for example. The command itself reports any error.
-func (s *Server) doubtsBefore(ctx context.Context, cmd wish.Command) (all []*reason.Reason) {
-	var find func(*desk.View) []*reason.Reason
+func (s *Server) doubtsBefore(ctx context.Context, cmd command.Command) (all []*reason.Reason) {
+	var find func(*view.View) []*reason.Reason
 	switch cmd := cmd.(type) {
-	case wish.EnterSlips:
-		find = func(v *desk.View) []*reason.Reason { return doubtEntered(v, cmd) }
-	case wish.AcceptSlips:
-		find = func(v *desk.View) []*reason.Reason { return doubtAccepted(v, cmd.Payments...) }
-	case wish.Accept:
-		find = func(v *desk.View) []*reason.Reason { return doubtAccepted(v, cmd.Payment) }
-	case wish.ReceiveDeal:
-		find = func(v *desk.View) []*reason.Reason {
-			if x, err := desk.FindDeal(v.State, cmd.Deal); err == nil {
-				return v.DealWarnings(x)
+	case payments.EnterSlips:
+		find = func(v *view.View) []*reason.Reason { return doubtEntered(v, cmd) }
+	case payments.AcceptSlips:
+		find = func(v *view.View) []*reason.Reason { return doubtAccepted(v, cmd.Payments...) }
+	case payments.Accept:
+		find = func(v *view.View) []*reason.Reason { return doubtAccepted(v, cmd.Payment) }
+	case market.ReceiveDeal:
+		find = func(v *view.View) []*reason.Reason {
+			if x, err := view.FindDeal(v.State, cmd.Deal); err == nil {
+				return market.DealWarnings(v, x)
 			}
 			return nil
 		}
-	case wish.CorrectBookEntry:
-		find = func(v *desk.View) []*reason.Reason { return facts.ReopensYear(v, cmd.Entry) }
-	case wish.ReverseBookEntry:
-		find = func(v *desk.View) []*reason.Reason { return facts.ReopensYear(v, cmd.Entry) }
-	case wish.RecordTaxReturn:
+	case banking.CorrectBookEntry:
+		find = func(v *view.View) []*reason.Reason { return years.ReopensYear(v, cmd.Entry) }
+	case banking.ReverseBookEntry:
+		find = func(v *view.View) []*reason.Reason { return years.ReopensYear(v, cmd.Entry) }
+	case tax.RecordTaxReturn:
 		find = cmd.Doubts
-	case wish.ProposeJournal:
+	case payments.ProposeJournal:
 		find = cmd.Doubts
-	case wish.CollectOrder:
+	case orders.CollectOrder:
 		find = cmd.Doubts
-	case wish.EditCatalogueArticle:
+	case orders.EditCatalogueArticle:
 		find = cmd.Doubts
-	case wish.RemoveCatalogueArticles:
+	case orders.RemoveCatalogueArticles:
 		find = cmd.Doubts
 	default:
 		return nil
 	}
-	_ = s.node.Read(ctx, func(v *desk.View) {
+	_ = s.node.Read(ctx, func(v *view.View) {
 		if v.State != nil {
 			all = find(v)
 		}

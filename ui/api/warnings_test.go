@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/books"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -14,7 +15,7 @@ func TestSoleTellerIsToldThatThePeriodStaysOpen(t *testing.T) {
 	nodetest.Decide([]string{"bylaw:period-first=" + lastMonth, "bylaw:period-months=12"}, ana.House, bo.House)
 	for _, by := range []*handlerEntry{ana, bo} {
 		nodetest.AwaitSame(ana.House, bo.House)
-		m, err := by.client.Do(t.Context(), wish.ClosePeriod{Early: true})
+		m, err := by.client.Do(t.Context(), books.ClosePeriod{Early: true})
 		if waits := by == ana; err != nil || m.NeedsWitness != waits || (len(m.Warnings) > 0) != waits {
 			t.Errorf("%s got %+v and %v", by.See().Me.Name, m, err)
 		}
@@ -23,10 +24,10 @@ func TestSoleTellerIsToldThatThePeriodStaysOpen(t *testing.T) {
 
 func TestLineWithoutALimitHasNoMaxPrice(t *testing.T) {
 	ana, _ := startPair(t)
-	var list wish.SupplierFile
+	var list orders.SupplierFile
 	list.File, list.Unit = []byte("supplier,name,price,unit\nMill,Flour,1.50,piece\nMill,Rye,2,piece\n"), "euro"
-	id := ana.do(t, wish.OpenOrder{SupplierFile: list, Title: "Week 20"})
-	ana.do(t, wish.FillBasket{Order: id, Lines: []wish.BasketLine{
+	id := ana.do(t, orders.OpenOrder{SupplierFile: list, Title: "Week 20"})
+	ana.do(t, orders.FillBasket{Order: id, Lines: []orders.BasketLine{
 		{Code: "Flour", Count: "1"}, {Code: "Rye", Count: "1", MaxPrice: "2.20"},
 	}})
 	shares := ask(t, ana, api.OrderRoute, api.OrderRequest{ID: id}).Mine.Shares

@@ -10,8 +10,9 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/year"
-	"coop/node/desk"
 	"coop/node/report"
+	"coop/node/service/years"
+	"coop/node/view"
 )
 
 type (
@@ -104,22 +105,22 @@ type (
 func (pr *Presenter) financialYear(y year.Year) FinancialYear {
 	adoption, _ := pr.State.Years.AdoptionOf(y)
 	return FinancialYear{
-		ID: desk.YearID(pr.State, y), Name: y.Name(), First: y.FirstDay().String(), Last: y.LastDay().String(),
-		Status: string(pr.State.YearEnv().Status(y)), Ended: pr.CheckYearOver(y) == nil,
+		ID: years.YearID(pr.State, y), Name: y.Name(), First: y.FirstDay().String(), Last: y.LastDay().String(),
+		Status: string(pr.State.YearEnv().Status(y)), Ended: years.CheckYearOver(pr.View, y) == nil,
 		Signatures: pr.standingSignatures(y), Decision: pr.decision(adoption.Decision),
 	}
 }
 
 // lackNames words the kinds of gaps.
 var lackNames = map[string]*reason.Reason{
-	desk.GapReconcile: reason.New("lack/reconcile"), desk.GapUnsigned: reason.New("lack/unsigned"),
-	desk.GapSuspense: reason.New("lack/suspense"), desk.GapTransfer: reason.New("lack/transfer"),
-	desk.GapPay:      reason.New("lack/pay"),
-	desk.GapCategory: reason.New("lack/category"), desk.GapEntry: reason.New("lack/entry"),
-	desk.GapUnbilled: reason.New("lack/unbilled"),
-	desk.GapClaim:    reason.New("lack/claim"), desk.GapCost: reason.New("lack/cost"),
-	desk.GapOrder: reason.New("lack/order"), desk.GapPeriod: reason.New("lack/period"),
-	desk.GapPending: reason.New("lack/pending"),
+	years.GapReconcile: reason.New("lack/reconcile"), years.GapUnsigned: reason.New("lack/unsigned"),
+	years.GapSuspense: reason.New("lack/suspense"), years.GapTransfer: reason.New("lack/transfer"),
+	years.GapPay:      reason.New("lack/pay"),
+	years.GapCategory: reason.New("lack/category"), years.GapEntry: reason.New("lack/entry"),
+	years.GapUnbilled: reason.New("lack/unbilled"),
+	years.GapClaim:    reason.New("lack/claim"), years.GapCost: reason.New("lack/cost"),
+	years.GapOrder: reason.New("lack/order"), years.GapPeriod: reason.New("lack/period"),
+	years.GapPending: reason.New("lack/pending"),
 }
 
 // standingSignatures returns the signatures of a year that stand, with their reservations.
@@ -138,7 +139,7 @@ func (pr *Presenter) standingSignatures(y year.Year) []YearSignature {
 			name := reason.New("lack/other")
 			remarks = append(remarks, pr.localize(reason.New("year/signed-despite", s.Auditor.ID, name)))
 		}
-		if s.OwnEntries = pr.OwnEntries(y, s.Auditor.ID); s.OwnEntries > 0 {
+		if s.OwnEntries = years.OwnEntries(pr.View, y, s.Auditor.ID); s.OwnEntries > 0 {
 			remarks = append(remarks, pr.localize(reason.New("year/own-entries", s.Auditor.ID, s.OwnEntries)))
 		}
 		s.Lacks, s.Remarks = optionalList(lacks), optionalList(remarks)
@@ -163,9 +164,9 @@ func listYears(pr *Presenter, _ Nothing) (out YearsResponse, err error) {
 }
 
 func getYear(pr *Presenter, q YearRequest) (out YearResponse, err error) {
-	y := pr.YearToClose()
+	y := years.YearToClose(pr.View)
 	if q.Year != "" {
-		y, err = pr.FindYear(q.Year)
+		y, err = years.FindYear(pr.View, q.Year)
 	}
 	if err != nil {
 		return out, err
@@ -175,22 +176,23 @@ func getYear(pr *Presenter, q YearRequest) (out YearResponse, err error) {
 		FinancialYear: pr.financialYear(y), Missing: []YearGap{}, Totals: yearTotals(pr, y), Digest: e.Digest(y),
 		Needs:     pr.State.People.Bylaws.Number(member.Auditors),
 		Cancelled: pr.yearSignatures(pr.State.Years.CancelledOf(y)),
-		Proposal:  pr.decision(pr.AdoptionProposal(y)), MaySign: !signed && pr.MaySignYear(y) == nil,
+		Proposal:  pr.decision(years.AdoptionProposal(pr.View, y)), MaySign: !signed &&
+			years.MaySignYear(pr.View, y) == nil,
 		MayWithdraw: signed && e.Status(y) != year.Final,
 	}
-	out.MayAdopt = pr.Me.Full() && pr.MayAdoptYear(y) && out.Proposal == nil
-	gap := func(g desk.Gap) YearGap {
+	out.MayAdopt = pr.Me.Full() && years.MayAdoptYear(pr.View, y) && out.Proposal == nil
+	gap := func(g years.Gap) YearGap {
 		return YearGap{g.Kind, pr.localize(g.What), idOf(g.About), pr.item(g.About), g.Unit}
 	}
-	out.Missing, out.Duplicates = appendEach(out.Missing, pr.YearGaps(y), gap),
-		appendEach(nil, pr.YearDuplicates(y), gap)
-	out.Uncleared = appendEach(nil, pr.YearUncleared(y), gap)
+	out.Missing, out.Duplicates = appendEach(out.Missing, years.YearGaps(pr.View, y), gap),
+		appendEach(nil, years.YearDuplicates(pr.View, y), gap)
+	out.Uncleared = appendEach(nil, years.YearUncleared(pr.View, y), gap)
 	return out, nil
 }
 
 func yearTotals(pr *Presenter, y year.Year) []YearTotals {
 	all := []YearTotals{}
-	for _, unit := range desk.Units(pr.State) {
+	for _, unit := range view.Units(pr.State) {
 		r := report.BooksOf(&pr.State.Acts, unit).Annual(y)
 		amount := func(f report.Figure) string { return pr.amount(f.Amount, unit) }
 		if len(r.Assets.Parts)+len(r.Liabilities.Parts)+len(r.Income.Parts)+len(r.Spending.Parts) > 0 {
@@ -218,7 +220,8 @@ func proposedAccounts(pr *Presenter, effect proposal.Effect) *ProposedAccounts {
 		}
 	}
 	out.Remarks = optionalList(remarks)
-	if err := cmp.Or(pr.CheckYearOver(b.Year()), e.MayAdopt(b)); err != nil && e.Status(b.Year()) != year.Final {
+	err := cmp.Or(years.CheckYearOver(pr.View, b.Year()), e.MayAdopt(b))
+	if err != nil && e.Status(b.Year()) != year.Final {
 		out.Warning = pr.localize(reason.Of(err))
 	}
 	return out

@@ -6,7 +6,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/accounts"
+	"coop/node/service/years"
 	"coop/ui/api/internal/ical"
 )
 
@@ -15,7 +16,7 @@ import (
 func writeYearEvents(w *ical.Writer, pr *Presenter) {
 	for c := range pr.State.Bank.OpenCorrections() {
 		if c.Status == bank.StatusAsking && c.Debtor == pr.Me.ID {
-			summary := pr.label(reason.New("task/answer-correction", desk.CorrectedAmount(pr.State, c)))
+			summary := pr.label(reason.New("task/answer-correction", accounts.CorrectedAmount(pr.State, c)))
 			w.Event("objection", c.ID, "DTSTART:"+pr.entryCorrection(c).Until.Format(ical.TimeFormat), summary)
 		}
 	}
@@ -23,6 +24,6 @@ func writeYearEvents(w *ical.Writer, pr *Presenter) {
 	if keepsBooks && pr.State.Bank.Accounts.Len() > 0 {
 		y := pr.State.YearEnv().Of(pr.Today())
 		day := "DTSTART;VALUE=DATE:" + strings.ReplaceAll(y.LastDay().String(), "-", "")
-		w.Event("year", desk.YearID(pr.State, y), day, pr.label(reason.New("year/last-day", y.Name())))
+		w.Event("year", years.YearID(pr.State, y), day, pr.label(reason.New("year/last-day", y.Name())))
 	}
 }

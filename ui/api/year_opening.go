@@ -12,15 +12,16 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/years"
+	"coop/node/view"
 )
 
 type (
 	// OpeningSheetResponse is the preview of an opening balance sheet.
 	OpeningSheetResponse struct {
 		OpeningSheet
-		Proposes wish.ProposeOpening `json:"proposes"` // the command, with a title and the categories' English names
+		Proposes years.ProposeOpening `json:"proposes"` // the command, with a title and the categories' English names
 		// what was guessed or skipped, and the balances that exceed a limit or may count twice
 		Warnings []*Localized `json:"warnings,omitempty"`
 	}
@@ -46,8 +47,8 @@ type (
 	}
 )
 
-func (s *Server) previewOpening(ctx context.Context, cmd wish.ProposeOpening) (out OpeningSheetResponse, err error) {
-	err = s.readKnown(ctx, func(v *desk.View) (err error) {
+func (s *Server) previewOpening(ctx context.Context, cmd years.ProposeOpening) (out OpeningSheetResponse, err error) {
+	err = s.readKnown(ctx, func(v *view.View) (err error) {
 		out, err = s.presenterOf(v).PreviewOpening(cmd)
 		return err
 	})
@@ -55,27 +56,27 @@ func (s *Server) previewOpening(ctx context.Context, cmd wish.ProposeOpening) (o
 }
 
 // PreviewOpening returns the balance sheet that w would propose.
-func (pr *Presenter) PreviewOpening(cmd wish.ProposeOpening) (OpeningSheetResponse, error) {
+func (pr *Presenter) PreviewOpening(cmd years.ProposeOpening) (OpeningSheetResponse, error) {
 	cmd, warnings, err := pr.ReadOpening(cmd)
 	if err != nil {
 		return OpeningSheetResponse{}, err
 	}
 	cmd.Title = cmp.Or(cmd.Title, heading(pr.speaker, reason.New("opening/title")))
-	b, err := cmd.Preview(wish.NewAuthor(pr.View))
+	b, err := cmd.Preview(service.NewAuthor(pr.View))
 	if err != nil {
 		return OpeningSheetResponse{}, err
 	}
 	out := OpeningSheetResponse{
-		pr.openingSheet(b, true), cmd, appendEach(warnings, wish.OpeningWarnings(pr.View, b), pr.localize),
+		pr.openingSheet(b, true), cmd, appendEach(warnings, service.OpeningWarnings(pr.View, b), pr.localize),
 	}
 	out.Equity = pr.openingEquity(b)
 	return out, nil
 }
 
-// ReadOpening is like [wish.ProposeOpening.ReadTable], and also gives categories their English names.
-func (pr *Presenter) ReadOpening(cmd wish.ProposeOpening) (wish.ProposeOpening, []*Localized, error) {
+// ReadOpening is like [years.ProposeOpening.ReadTable], and also gives categories their English names.
+func (pr *Presenter) ReadOpening(cmd years.ProposeOpening) (years.ProposeOpening, []*Localized, error) {
 	cmd, warnings, err := cmd.ReadTable(pr.View)
-	names, english := wish.NewOpeningNames(pr.View), map[string]string{}
+	names, english := years.NewOpeningNames(pr.View), map[string]string{}
 	for _, c := range pr.State.Categories.All() {
 		english[text.Fold(pr.localize(c.Title()).Text)] = names.Typed(names.Of(year.OpeningItem{Category: c.Code}))
 	}
@@ -93,13 +94,13 @@ func (pr *Presenter) openingEquity(b year.OpeningBody) string {
 	if !pr.Sees(pr.State.People.Coop) {
 		return ""
 	}
-	return pr.amount(wish.OpeningEquity(pr.View, b), b.Unit)
+	return pr.amount(years.OpeningEquity(pr.View, b), b.Unit)
 }
 
 // EnglishCategory returns the English name of the category that has this name in the user's language, unless an
 // account has it. Any other name stays as it is.
 func (pr *Presenter) EnglishCategory(typed string) string {
-	if _, err := wish.FindOpeningItem(pr.View, typed); err != nil {
+	if _, err := years.FindOpeningItem(pr.View, typed); err != nil {
 		for _, c := range pr.State.Categories.All() {
 			if text.Same(pr.localize(c.Title()).Text, text.Line(typed)) {
 				return c.Name
@@ -127,7 +128,7 @@ func (pr *Presenter) openingSheet(b year.OpeningBody, undecided bool) OpeningShe
 			row.Who = new(pr.who(i.Account))
 			row.Name = row.Who.Name
 		}
-		value, asset := wish.OpeningValue(pr.View, i)
+		value, asset := years.OpeningValue(pr.View, i)
 		if !asset && value < 0 {
 			asset, sign = true, -1
 		}
@@ -136,7 +137,7 @@ func (pr *Presenter) openingSheet(b year.OpeningBody, undecided bool) OpeningShe
 			row.Shares = i.Amount
 		}
 		if _, was.Amount = pr.State.Years.Opened(b.Unit, i); undecided && was.Amount != 0 && was.Amount != i.Amount {
-			before, _ := wish.OpeningValue(pr.View, was)
+			before, _ := years.OpeningValue(pr.View, was)
 			row.Replaces = pr.amount(sign*before, b.Unit)
 		}
 		if asset {
@@ -189,10 +190,10 @@ func withOtherParts(b year.OpeningBody, p *proposal.Proposal, open []*proposal.P
 }
 
 // StatedOpening returns the day and the lines of the opening balance sheet that is in force, as a form takes them.
-func (pr *Presenter) StatedOpening() (cmd wish.ProposeOpening) {
-	b, names := wish.StatedOpening(pr.View, pr.accountingUnit()), wish.NewOpeningNames(pr.View)
+func (pr *Presenter) StatedOpening() (cmd years.ProposeOpening) {
+	b, names := years.StatedOpening(pr.View, pr.accountingUnit()), years.NewOpeningNames(pr.View)
 	for _, i := range b.Items {
-		l := wish.OpeningLine{Name: names.Typed(names.Of(i)), Balance: pr.amount(i.Amount, b.Unit)}
+		l := years.OpeningLine{Name: names.Typed(names.Of(i)), Balance: pr.amount(i.Amount, b.Unit)}
 		if i.Class != "" {
 			l.Balance, l.Shares, l.Class = "", strconv.FormatInt(i.Amount, 10), string(i.Class)
 		}

@@ -15,7 +15,8 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/resident"
 	"coop/internal/lab/target"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/ui/automerge/engine"
 )
 
@@ -55,7 +56,7 @@ func BenchmarkTargetLatency(b *testing.B) {
 func BenchmarkTargetTyping(b *testing.B) {
 	r := newRig(b, alone(b)).serve()
 	r.step.Store(0)
-	id := r.Does(wish.DraftProposal{Title: "Minutes", Text: "."})
+	id := r.Does(decide.DraftProposal{Title: "Minutes", Text: "."})
 	a, k, typed := r.open(drafts, id), keyOf(drafts, id.String()), ""
 	hasArrived := func() bool {
 		r.bridge.mu.Lock()
@@ -81,7 +82,7 @@ func BenchmarkTargetTyping(b *testing.B) {
 // manyOffers is a command that creates listings.
 type manyOffers int
 
-func (n manyOffers) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+func (n manyOffers) Records(a *command.Author) (all []command.Unsigned, err error) {
 	for i := range int(n) {
 		all = append(all, must(offer(fmt.Sprint("Bread ", i)).Records(a))...)
 	}

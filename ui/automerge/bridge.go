@@ -23,7 +23,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node"
 	"coop/node/crosscheck"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -103,7 +103,7 @@ func (b *Bridge) report(err error) {
 
 // read runs f in the node's event loop, with the view of the user's pages.
 func (b *Bridge) read(f func(*api.Presenter) error) (err error) {
-	asked := b.cfg.Node.Read(context.Background(), func(v *desk.View) {
+	asked := b.cfg.Node.Read(context.Background(), func(v *view.View) {
 		err = v.NotIn
 		if v.State != nil && v.Known {
 			err = f(api.NewPresenter(v.ForPages(), words.Speaker{Language: words.English}))

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/automerge/engine"
 )
@@ -42,7 +42,7 @@ func isVisible(pr *api.Presenter, k key) bool {
 		if pr.SeesAll() && pr.Discretion() == "" {
 			return pr.State.Texts.Has(k.id())
 		}
-		return desk.Derive(pr.View, "bridge shows "+name, stampOf(pr, k), func() bool {
+		return view.Derive(pr.View, "bridge shows "+name, stampOf(pr, k), func() bool {
 			_, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: name})
 			return err == nil
 		})

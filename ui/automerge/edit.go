@@ -11,7 +11,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -69,14 +71,14 @@ func (p *planner) makeEdits() {
 }
 
 // records returns the plan's records.
-func (p plan) records() (all []wish.Unsigned) {
+func (p plan) records() (all []command.Unsigned) {
 	kind := document.KindEdit
 	if p.section == drafts {
 		kind = document.KindEditText
 	}
 	// The lists come last, because their base becomes part of that of every later edit.
 	for _, e := range combine(slices.Concat([]document.Edit{p.scalars}, p.text.Parts(), []document.Edit{p.lists})) {
-		all = append(all, wish.Unsigned{Kind: kind, Body: e.Encode()})
+		all = append(all, command.Unsigned{Kind: kind, Body: e.Encode()})
 	}
 	return all
 }
@@ -144,7 +146,7 @@ func (p *planner) fieldOps(field string, value any) ([]document.Op, error) {
 }
 
 // command returns the command that sets one field. Deleting a field empties it.
-func (p *planner) command(field string, value any) (wish.Command, error) {
+func (p *planner) command(field string, value any) (command.Command, error) {
 	if value == nil && field == "expires" {
 		value = 0
 	} else if value == nil {
@@ -152,20 +154,20 @@ func (p *planner) command(field string, value any) (wish.Command, error) {
 	}
 	id := p.doc.String()
 	var to struct {
-		wish.Listing
+		market.Listing
 		Status listing.Status `json:"status"`
 	}
 	switch {
 	case convert(map[string]any{field: value}, &to) != nil:
 		return nil, reason.New("field/other-type", field)
 	case p.section == drafts:
-		return wish.CorrectTitle{Proposal: id, Title: *to.Title}, nil
+		return decide.CorrectTitle{Proposal: id, Title: *to.Title}, nil
 	case field != "status":
-		return wish.EditListing{ID: id, Listing: to.Listing}, nil
+		return market.EditListing{ID: id, Listing: to.Listing}, nil
 	case to.Status == listing.Open:
-		return wish.ReopenListing{ID: id}, nil
+		return market.ReopenListing{ID: id}, nil
 	case to.Status == listing.Closed:
-		return wish.CloseListing{ID: id}, nil
+		return market.CloseListing{ID: id}, nil
 	}
 	return nil, reason.New("field/neither", shorten(string(to.Status)), string(listing.Open), string(listing.Closed))
 }

@@ -18,15 +18,15 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/live"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/automerge/engine"
 )
 
-var barn = wish.DraftProposal{Title: "Barn", Text: "We 🌾 buy the old barn for 12 euro a month. Keys are at the shop."}
+var barn = decide.DraftProposal{Title: "Barn", Text: "We 🌾 buy the old barn for 12 euro a month. Keys are at the shop."}
 
 // barnWith returns the text of barn after replacements.
 func barnWith(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(barn.Text) }
@@ -60,7 +60,7 @@ func TestBackspaceCountsWhereTheCopyHasAnotherOrder(t *testing.T) {
 	t.Parallel()
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	r, bo := newRig(t, ana).serve(), rest[0]
-	id := ana.Does(wish.DraftProposal{Title: "Barn", Text: "Notes\nWe buy "})
+	id := ana.Does(decide.DraftProposal{Title: "Barn", Text: "Notes\nWe buy "})
 	a, watcher := r.open(drafts, id), r.open(drafts, id)
 	a.disconnect()
 	awaitDraft(t, bo, id, "Notes\nWe buy ")
@@ -83,11 +83,11 @@ func TestBackspaceCountsWhereTheCopyHasAnotherOrder(t *testing.T) {
 func TestKeysAreSignedAsTheyWereTyped(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, alone(t)).serve()
-	id := r.Does(wish.DraftProposal{Title: "Beans", Text: "🌾 banana banana"})
+	id := r.Does(decide.DraftProposal{Title: "Beans", Text: "🌾 banana banana"})
 	a := r.open(drafts, id)
 	a.splice(4, 0, "na") // which a comparison of strings would put later, and into a whole word
 	awaitDraft(t, r.House, id, "🌾 bananana banana")
-	ops := nodetest.Ask(r.House, func(v *desk.View) []document.Op {
+	ops := nodetest.Ask(r.House, func(v *view.View) []document.Op {
 		return must(document.DecodeEdit(v.Load(v.Coop.Library().History(id)[1]).Body)).Ops
 	})
 	if want := []document.Op{document.Splice("text", 4, 0, "na")}; !slices.Equal(ops, want) {
@@ -99,7 +99,7 @@ func TestAppAndTabShareUnsignedTyping(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, alone(t)).serve()
 	r.step.Store(0)
-	id := r.Does(wish.DraftProposal{Title: "Notes", Text: "ab"})
+	id := r.Does(decide.DraftProposal{Title: "Notes", Text: "ab"})
 	a, tab := r.open(drafts, id), live.NewClient()
 	must(tab.Open(t.Context(), r.Node.Writing, id))
 	synced := func() any { must(tab.Sync(t.Context(), r.Node.Writing)); return tab.Text() }
@@ -202,7 +202,7 @@ func TestRandomTypingIsNeitherLostNorDoubled(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	lines, random := []string{"First: a", "Second: b", "Third: c"}, rand.New(rand.NewPCG(1, 2))
 	whole := func() string { return strings.Join(lines, ".\n") + "." }
-	r, id := newRig(t, ana).serve(), ana.Does(wish.DraftProposal{Title: "Notes", Text: whole()})
+	r, id := newRig(t, ana).serve(), ana.Does(decide.DraftProposal{Title: "Notes", Text: whole()})
 	nodetest.AwaitSame(ana, rest[0])
 	r.step.Store(int64(signInterval / 6))
 	apps := []*app{r.open(drafts, id), r.open(drafts, id)}
@@ -279,7 +279,7 @@ func TestCrashNeitherLosesNorRepeatsAnEdit(t *testing.T) {
 				last(b, b.copies[k])
 				if name == "after signing the title" { // a repeat would undo this
 					title, edits = "Hut", 4
-					r.Does(wish.CorrectTitle{Proposal: id.String(), Title: title})
+					r.Does(decide.CorrectTitle{Proposal: id.String(), Title: title})
 				}
 				rewrite(r.House, id, "12", "15")
 			})

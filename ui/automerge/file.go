@@ -7,7 +7,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/automerge/engine"
 )
@@ -18,7 +18,7 @@ func (b *Bridge) Export(ctx context.Context, typed string) ([]byte, error) {
 	var steps document.Steps
 	notes := engine.Fields{}
 	err := b.read(func(pr *api.Presenter) error {
-		id, err := desk.FindDocument(pr.State, typed)
+		id, err := view.FindDocument(pr.State, typed)
 		if err != nil {
 			return err
 		}
@@ -26,7 +26,7 @@ func (b *Bridge) Export(ctx context.Context, typed string) ([]byte, error) {
 			return err
 		}
 		notes["edits"] = describeEdits(pr, pr.Coop.Library().History(id))
-		if p, none := desk.FindProposal(pr.State, typed); none == nil {
+		if p, none := view.FindProposal(pr.State, typed); none == nil {
 			notes["proposal"], err = proposalFields(pr, p.ID)
 		} else if d, _ := api.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()}); d.Proposal != nil {
 			notes["proposal"], err = proposalFields(pr, d.Proposal.ID)
@@ -62,7 +62,7 @@ func (b *Bridge) Import(ctx context.Context, typed string, file []byte) (out Imp
 	}
 	var k key
 	err = b.read(func(pr *api.Presenter) error {
-		id, err := desk.FindDocument(pr.State, typed)
+		id, err := view.FindDocument(pr.State, typed)
 		k = keyOf(drafts, id.String())
 		if pr.State.Listings.Has(id) {
 			k = keyOf(listings, id.String())

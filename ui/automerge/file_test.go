@@ -11,7 +11,7 @@ import (
 
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -85,7 +85,7 @@ func TestImportRefusesWrongFiles(t *testing.T) {
 func TestExportAddsAuthorsAndVotesToTheReleasedFile(t *testing.T) {
 	t.Parallel()
 	r := newRig(t, alone(t))
-	id := r.Does(wish.OpenProposal{Title: "Flour", Text: "Buy it."})
+	id := r.Does(decide.OpenProposal{Title: "Flour", Text: "Buy it."})
 	r.Votes(id, proposal.Yes)
 	client, q := api.Direct(r.bridge.Handler(api.New(r.Node, words.English, api.Process{}))), api.IDRequest{ID: id.String()}
 	file := must(api.Call(t.Context(), client, ExportR, q)).Automerge

@@ -15,7 +15,9 @@ import (
 
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -24,8 +26,8 @@ func TestForbiddenEditIsUndoneAndExplained(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	bo := rest[0]
 	own, others, draft := ana.Does(offer("Eggs")), bo.Does(offer("Honey")), bo.Does(barn)
-	paid := ana.Does(wish.Pay{Who: "Bo", Amount: "1 hour"})
-	poll := ana.Does(wish.OpenProposal{Title: "Flour", Text: "Buy it."})
+	paid := ana.Does(payments.Pay{Who: "Bo", Amount: "1 hour"})
+	poll := ana.Does(decide.OpenProposal{Title: "Flour", Text: "Buy it."})
 	r := newRig(t, ana).serve()
 	watcher := r.open(proposals, poll)
 	bo.Votes(poll, proposal.Yes)
@@ -123,9 +125,9 @@ func TestAppSeesNoMoreThanThePages(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, false, "Bo", "Cleo", "Guest")
 	bo, cleo, guest := rest[0], rest[1], rest[2]
 	nodetest.Decide([]string{"members:Bo,Cleo"}, ana)
-	ana.Does(wish.Pay{Who: "Cleo", Amount: "1 hour", Note: "between others"})
-	ana.Does(wish.Pay{Who: "Bo", Amount: "1 hour", Note: "for Bo", Message: "sealed words"})
-	ana.Does(wish.Pay{Who: "Guest", Amount: "1 hour", Note: "for the guest"})
+	ana.Does(payments.Pay{Who: "Cleo", Amount: "1 hour", Note: "between others"})
+	ana.Does(payments.Pay{Who: "Bo", Amount: "1 hour", Note: "for Bo", Message: "sealed words"})
+	ana.Does(payments.Pay{Who: "Guest", Amount: "1 hour", Note: "for the guest"})
 	nodetest.AwaitSame(ana, bo, cleo, guest)
 	month := monthOf(ana.Now().UnixMilli())
 	expect := func(a *app, shown string, hidden ...string) {
@@ -151,8 +153,8 @@ func TestErasedOrHiddenListingLeavesNoCopy(t *testing.T) {
 	r := newRig(t, alone(t)).serve()
 	index := r.openURL(r.at.Index)
 	for name, remove := range map[string]func(id string){
-		"erased":      func(id string) { r.Does(wish.Erase{ID: id}) },
-		"moderated":   func(id string) { r.Does(wish.Hide{ID: id, Why: "spam"}) },
+		"erased":      func(id string) { r.Does(market.Erase{ID: id}) },
+		"moderated":   func(id string) { r.Does(market.Hide{ID: id, Why: "spam"}) },
 		"hidden here": func(id string) { check(r.Hide(t.Context(), id, true)) },
 	} {
 		id := r.Does(offer("Regretted"))
@@ -171,7 +173,7 @@ func TestErasedOrHiddenListingLeavesNoCopy(t *testing.T) {
 	if r.create(); r.filesWith(id.String()+logSuffix) == 0 {
 		t.Fatal("there is no copy to delete")
 	}
-	r.Does(wish.Erase{ID: id.String()}) // while the bridge is off
+	r.Does(market.Erase{ID: id.String()}) // while the bridge is off
 	eventually(t, func() any { return r.filesWith("Regretted", id.String()+".") == 0 }, "true")
 }
 

@@ -24,7 +24,10 @@ import (
 	"coop/internal/lab/machine"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/automerge/engine"
 )
@@ -161,7 +164,7 @@ func TestStockClientAndTwoDevicesEditAListingAtRandom(t *testing.T) {
 				js.do("replace", url, "Fresh", "Fresh 🐔")
 				continue
 			}
-			cmd := wish.EditListing{ID: id.String()}
+			cmd := market.EditListing{ID: id.String()}
 			check(convert(engine.Fields{field: value, "tags": append(orEmpty(ask(h, api.ListingRoute, id).Tags), tag)}, &cmd))
 			h.Does(cmd)
 		}
@@ -198,9 +201,9 @@ func TestExampleFollowsTheCoop(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	r := newRig(t, ana).serve()
 	js := runScript(t, "follow.js", r.at.Socket, r.at.Index)
-	for want, cmd := range map[string]wish.Command{
-		"Honey": offer("Honey"), "Flour": wish.OpenProposal{Title: "Flour"},
-		"wheel": wish.Pay{Who: "Ana", Amount: "1 hour", Note: "wheel"},
+	for want, cmd := range map[string]command.Command{
+		"Honey": offer("Honey"), "Flour": decide.OpenProposal{Title: "Flour"},
+		"wheel": payments.Pay{Who: "Ana", Amount: "1 hour", Note: "wheel"},
 	} {
 		rest[0].Does(cmd)
 		eventually(t, func() (doc any) { check(js.out.Decode(&doc)); return doc }, want)
@@ -212,7 +215,7 @@ func TestExamplePageEditsADraft(t *testing.T) {
 	needExample(t)
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	r, bo := newRig(t, ana).serve(), rest[0]
-	id := ana.Does(wish.DraftProposal{Title: "Agenda", Text: "Roof 🏠\nBins\nRent"})
+	id := ana.Does(decide.DraftProposal{Title: "Agenda", Text: "Roof 🏠\nBins\nRent"})
 	site := httptest.NewServer(http.FileServer(http.Dir(exampleDir + "/page")))
 	defer site.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
@@ -247,7 +250,7 @@ func TestExamplePageEditsADraft(t *testing.T) {
 func TestParagraphsAreLineBreaksAndFormattingIsReported(t *testing.T) {
 	tier.Long(t)
 	r := newRig(t, alone(t)).serve()
-	id := r.Does(wish.DraftProposal{Title: "Rules", Text: "We open.We close."})
+	id := r.Does(decide.DraftProposal{Title: "Rules", Text: "We open.We close."})
 	js, url := r.stockClient(), r.urlOf(drafts, id)
 	js.do("split", url, "We open", "paragraph") // as editors label the first paragraph
 	js.do("split", url, "We close", "paragraph")

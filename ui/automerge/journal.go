@@ -8,8 +8,8 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/command"
 	"coop/node/live"
-	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/automerge/engine"
 )
@@ -158,7 +158,7 @@ func (b *Bridge) execute(j *journal, p plan) (ids []record.ID, err error) {
 const codeChanged = "document/changed-meanwhile"
 
 // Records makes a plan a command, which is refused if the document has changed since it was made.
-func (p plan) Records(a *wish.Author) ([]wish.Unsigned, error) {
+func (p plan) Records(a *command.Author) ([]command.Unsigned, error) {
 	if !slices.Equal(a.Coop.Library().Version(p.doc), p.latest) {
 		return nil, reason.New(codeChanged)
 	}

@@ -10,7 +10,8 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
 	"coop/ui/api"
 	"coop/ui/automerge/engine"
 )
@@ -67,7 +68,7 @@ type plan struct {
 type planner struct {
 	plan
 	pr      *api.Presenter
-	author  *wish.Author
+	author  *command.Author
 	library *document.Library
 	own     []record.ID // this device's last edit, which the protocol makes part of every base
 
@@ -79,7 +80,7 @@ type planner struct {
 // makePlan settles as many of the runs as can share a base version, and at least one.
 func makePlan(pr *api.Presenter, k key, runs []engine.Run) plan {
 	p := planner{
-		pr: pr, author: wish.NewAuthor(pr.View), library: pr.Coop.Library(),
+		pr: pr, author: service.NewAuthor(pr.View), library: pr.Coop.Library(),
 		values: engine.Fields{}, heads: map[string]string{},
 	}
 	p.section, _ = k.split()

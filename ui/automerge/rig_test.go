@@ -24,8 +24,9 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/node/crosscheck"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/automerge/engine"
 	"coop/ui/words"
@@ -167,28 +168,28 @@ func alone(t testing.TB) *nodetest.House {
 }
 
 func ask[A any](h *nodetest.House, route api.Route[api.IDRequest, A], id record.ID) A {
-	return nodetest.Ask(h, func(v *desk.View) A {
+	return nodetest.Ask(h, func(v *view.View) A {
 		return must(route.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id.String()}))
 	})
 }
 
 func countEdits(h *nodetest.House, doc record.ID) int {
-	return nodetest.Ask(h, func(v *desk.View) int { return len(v.Coop.Library().History(doc)) - 1 })
+	return nodetest.Ask(h, func(v *view.View) int { return len(v.Coop.Library().History(doc)) - 1 })
 }
 
-func offer(title string) wish.AddListing {
-	return wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Text: new("Fresh.")}}
+func offer(title string) market.AddListing {
+	return market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Text: new("Fresh.")}}
 }
 
 // rewrite edits a draft as its page does.
 func rewrite(h *nodetest.House, id record.ID, from, to string) {
 	d := ask(h, api.DraftRoute, id)
-	h.Does(wish.EditText{Draft: id.String(), Base: d.Version, Text: strings.Replace(d.Text, from, to, 1)})
+	h.Does(decide.EditText{Draft: id.String(), Base: d.Version, Text: strings.Replace(d.Text, from, to, 1)})
 }
 
 // mergedText returns a document's text as editors show it.
 func mergedText(h *nodetest.House, id record.ID) string {
-	return nodetest.Ask(h, func(v *desk.View) string {
+	return nodetest.Ask(h, func(v *view.View) string {
 		value, _ := v.Coop.Library().Value(id)
 		return value.Text("text")
 	})

@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -71,7 +71,7 @@ func (b *Bridge) respond(w http.ResponseWriter, r *http.Request, out any, err er
 		speaker := words.Speaker{Language: language}
 		said := api.ErrorIn(err, speaker)
 		// adds names
-		_ = b.cfg.Node.Read(r.Context(), func(v *desk.View) { said = api.NewPresenter(v, speaker).Error(err) })
+		_ = b.cfg.Node.Read(r.Context(), func(v *view.View) { said = api.NewPresenter(v, speaker).Error(err) })
 		out = map[string]*api.Error{"error": said}
 		w.WriteHeader(http.StatusConflict)
 	}

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 )
 
 var stories = flag.Int("stories", 2, "the number of seeds with which typists write together")
@@ -52,7 +52,7 @@ func TestTypistsInTheSamePlacesKeepEveryCharacterOnce(t *testing.T) {
 	for seed := range uint64(*stories) {
 		t.Log("seed", seed)
 		const start = "Present: Ana and Bo."
-		id := ana.Does(wish.DraftProposal{Title: "Minutes", Text: start})
+		id := ana.Does(decide.DraftProposal{Title: "Minutes", Text: start})
 		for _, y := range typists {
 			y.url = y.rig.urlOf(drafts, id)
 			y.do("click", y.url, "")

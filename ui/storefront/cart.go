@@ -12,7 +12,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 // The cart is in one cookie, so the host stores nothing for a visitor. It holds the fields of the products as they were
@@ -111,15 +112,15 @@ type bill struct {
 }
 
 // terms returns as much of p as decides what an item costs.
-func (p *product) terms() desk.Product {
-	return desk.Product{Price: reason.Amount{N: p.Minor}, Measure: p.Measure, Weighed: p.Weighed, Bookable: p.Bookable}
+func (p *product) terms() sales.Product {
+	return sales.Product{Price: reason.Amount{N: p.Minor}, Measure: p.Measure, Weighed: p.Weighed, Bookable: p.Bookable}
 }
 
 func (s *Site) money(n int64, p *product) string {
 	return s.language.FormatAmount(ledger.FormatAmount(n, member.Unit{Scale: p.Decimals}), p.Unit)
 }
 
-func (s *Site) sum(items []desk.SaleItem) (b bill) {
+func (s *Site) sum(items []view.SaleItem) (b bill) {
 	totals, sample := map[string]int64{}, map[string]*product{}
 	var agreed []any
 	for _, item := range items {

@@ -20,8 +20,9 @@ import (
 	"coop/crdt/rules/sale"
 	"coop/crdt/text"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/orders"
+	"coop/node/view"
 )
 
 const (
@@ -34,7 +35,7 @@ var phoneNumber = regexp.MustCompile(`^[+(]*(\d[ ()./-]*){5,20}$`)
 
 // Request is a customer's order. Its items may have different sellers.
 type Request struct {
-	Items    []desk.SaleItem
+	Items    []view.SaleItem
 	Name     string
 	Contact  string // an email address or a phone number
 	Note     string
@@ -121,7 +122,7 @@ func (s *Site) readValues(values url.Values, now time.Time) (Request, page) {
 		case !wanted:
 			blank = append(blank, typed)
 		default:
-			var item desk.SaleItem
+			var item view.SaleItem
 			if item, typed.Problem = s.readItem(typed, now); typed.Problem == "" {
 				if item.Seen.Priced, item.Seen.Price = typed.Price != "", typed.Minor; item.Seen.Priced {
 					typed.Charge = s.money(typed.terms().Charge(item), typed.product)
@@ -167,7 +168,7 @@ func (s *Site) checkCustomer(r Request) form {
 	return f
 }
 
-func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem string) {
+func (s *Site) readItem(typed line, now time.Time) (item view.SaleItem, problem string) {
 	l, most := s.language, int64(deal.MaxCount)
 	if typed.Stock != nil {
 		most = min(most, *typed.Stock)
@@ -176,12 +177,12 @@ func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem 
 	n, ok := parse.Int[int64](typed.Quantity)
 	if typed.Weighed && !ok { // a bare whole number is grams
 		var err error
-		n, err = wish.ReadQuantity(order.Article{Per: order.Kilogram}, typed.Quantity)
+		n, err = orders.ReadQuantity(order.Article{Per: order.Kilogram}, typed.Quantity)
 		ok = err == nil
 	} else if typed.Weighed && typed.Ordered && n < minBareGrams {
 		ok = false
 	}
-	item = desk.SaleItem{Product: typed.CartKey, Quantity: n}
+	item = view.SaleItem{Product: typed.CartKey, Quantity: n}
 	switch {
 	case typed.SoldOut():
 		return item, l.Say("This has sold out. Enter 0 to order the rest.")
@@ -196,7 +197,7 @@ func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem 
 	}
 	first, badFrom := parse.TimeIn(typed.From, s.zone)
 	last, badUntil := parse.TimeIn(typed.Until, s.zone)
-	from, until := first.Start, desk.RateOf(typed.Measure).End(first.Start, last)
+	from, until := first.Start, market.RateOf(typed.Measure).End(first.Start, last)
 	switch item.From, item.Until = from, until; {
 	case cmp.Or(badFrom, badUntil) != nil || !until.After(from):
 		return item, l.Say("Enter a start and a later end.")
@@ -207,7 +208,7 @@ func (s *Site) readItem(typed line, now time.Time) (item desk.SaleItem, problem 
 }
 
 // isFree reports whether adjoining free times cover a booking.
-func (p *product) isFree(item desk.SaleItem) bool {
+func (p *product) isFree(item view.SaleItem) bool {
 	covered := item.From
 	for _, free := range p.Free {
 		if free.Count >= item.Quantity && !free.From.After(covered) && free.Until.After(covered) {

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -51,7 +51,7 @@ func (p *product) File() string { return "product-" + p.Key + ".html" }
 func (p *product) Size() string { return p.terms().Size() }
 
 // Name returns the title with the size.
-func (p *product) Name() string { return desk.WithSize(p.Title, p.Size()) }
+func (p *product) Name() string { return orders.WithSize(p.Title, p.Size()) }
 
 // usualQuantity returns what a customer gets who types none.
 func (p *product) usualQuantity() string {

@@ -10,7 +10,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/orders"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -29,8 +30,8 @@ func TestEveryPageCanBeReachedWithoutMore(t *testing.T) {
 	tier.Long(t)
 	c := webtest.NewTemplateCoop(t, "food")
 	c.AddBankAccount()
-	c.Ana.Does(wish.ImportCatalogue{
-		SupplierFile: wish.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\nflour,Flour,2\n")},
+	c.Ana.Does(orders.ImportCatalogue{
+		SupplierFile: orders.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\nflour,Flour,2\n")},
 	})
 	p := webtest.OpenAsMember(t, c.Ana)
 	title := regexp.MustCompile(`<title>([^·<0-9]*)`)
@@ -42,7 +43,7 @@ func TestEveryPageCanBeReachedWithoutMore(t *testing.T) {
 		}
 	}
 
-	c.Ana.Does(wish.ChooseParts{Show: []string{"offers"}})
+	c.Ana.Does(service.ChooseParts{Show: []string{"offers"}})
 	reached, level := map[string]bool{"/": true, "/more": true}, []string{"/"}
 	for range 3 {
 		var next []string

@@ -9,8 +9,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
-	"coop/node/reconcile"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/banking/reconcile"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -21,7 +21,7 @@ import (
 func BenchmarkTargetBankYears(b *testing.B) {
 	_, ana, others := nodetest.Willow(b, true, "Bo")
 	bo, user := others[0], webtest.OpenAsMember(b, ana)
-	ana.Does(wish.ProposeBankAccount{Name: "Current"})
+	ana.Does(banking.ProposeBankAccount{Name: "Current"})
 	account, client := webtest.PassOpen("Current", ana, bo), api.Direct(api.New(ana.Node, words.English, api.Process{}))
 	timed := func(do func()) time.Duration {
 		start := time.Now()
@@ -51,7 +51,7 @@ func BenchmarkTargetBankYears(b *testing.B) {
 			}
 		}))
 		nodetest.AwaitSame(ana, bo)
-		bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
+		bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
 		nodetest.AwaitSame(ana, bo)
 		pages = append(pages, timed(func() { user.Get(account) }))
 	}

@@ -10,8 +10,10 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/billing"
+	"coop/node/service/people"
+	"coop/node/service/tax"
+	"coop/node/service/work"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -24,19 +26,19 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 	for i := range workers {
 		names = append(names, fmt.Sprint("Worker ", i))
 	}
-	h.Votes(h.Does(wish.ProposeWithoutDevice{Names: names, Helpers: []string{"Ana"}}), "yes")
-	h.Does(wish.SetTax{Rates: []string{"19"}, From: "2000-01-01"})
-	h.Does(wish.SetUpBilling{Address: new("1 Mill Lane"), TaxNumber: new("DE123456789")})
+	h.Votes(h.Does(people.ProposeWithoutDevice{Names: names, Helpers: []string{"Ana"}}), "yes")
+	h.Does(tax.SetTax{Rates: []string{"19"}, From: "2000-01-01"})
+	h.Does(billing.SetUpBilling{Address: new("1 Mill Lane"), TaxNumber: new("DE123456789")})
 	for i := range clients {
-		h.Does(wish.SaveClient{Client: fmt.Sprint("Client ", i), New: true, Rate: "28.50", Address: new("2 Elm Road")})
+		h.Does(work.SaveClient{Client: fmt.Sprint("Client ", i), New: true, Rate: "28.50", Address: new("2 Elm Road")})
 	}
 	v := h.See()
 	var through string
 	for m := range months {
 		if m > 0 {
-			h.Does(wish.IssueInvoices{Through: through})
+			h.Does(billing.IssueInvoices{Through: through})
 		}
-		first, last := desk.MonthAround(bank.DayOf(v.Now.AddDate(0, m-months, 1-v.Now.Day())))
+		first, last := billing.MonthAround(bank.DayOf(v.Now.AddDate(0, m-months, 1-v.Now.Day())))
 		var lines []hours.Line
 		for day := first; day <= last; day++ {
 			for id := range v.State.People.Members.All() {
@@ -56,5 +58,5 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 	draft := func() { webtest.WantText(b, ana.Get("/billing?through="+through), "Issue 100 invoices") }
 	target.AtMost(b, webtest.PeakMegabytes(draft), "drafts-MB", 200)
 	webtest.WithinMilliseconds(b, "drafts", 2000, 5, draft)
-	webtest.ReportMilliseconds(b, "issue", 1, func() { h.Does(wish.IssueInvoices{Through: through}) })
+	webtest.ReportMilliseconds(b, "issue", 1, func() { h.Does(billing.IssueInvoices{Through: through}) })
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"coop/internal/lab/target"
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -20,7 +20,7 @@ func BenchmarkTargetDeliveryMarks(b *testing.B) {
 	c.fillOrder(6)
 	c.Reopen()
 	for i := range 50 {
-		c.Does(wish.AddListing{Listing: webtest.ListingCalled(fmt.Sprint("Bread ", i))})
+		c.Does(market.AddListing{Listing: webtest.ListingCalled(fmt.Sprint("Bread ", i))})
 	}
 	ana := webtest.OpenAsMember(b, c.House)
 	views := [2]func(*api.Presenter){func(pr *api.Presenter) { pr.Me.Devices = nil }, func(*api.Presenter) {}} // without and with marks

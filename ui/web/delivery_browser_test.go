@@ -5,7 +5,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/messages"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -17,7 +17,7 @@ func TestMarkFollowsAMessageThroughAThirdComputer(t *testing.T) {
 	bo, chi := others[0], others[1]
 	street.Part(ana)
 	street.Part(bo)
-	bo.Does(wish.SendMessage{To: "Ana", Text: "I will be late."})
+	bo.Does(messages.SendMessage{To: "Ana", Text: "I will be late."})
 	chi.Offers("Pears")
 	b := webtest.OpenAsMember(t, bo)
 	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()), webtest.Navigate(b.BaseURL+"/messages/Ana"))

@@ -8,8 +8,11 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/debts"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -23,9 +26,9 @@ func TestDiscreetPagesHideTradesAndBalances(t *testing.T) {
 	tier.Long(t)
 	c := newGuestCoop(t)
 	// These keep the totals of the co-op's books from equalling one person's figure.
-	c.do(c.ana, wish.Pay{Who: "treasury", Amount: "1.11 euro"})
+	c.do(c.ana, payments.Pay{Who: "treasury", Amount: "1.11 euro"})
 	c.decide("members:Gil", "bylaw:privacy=balances")
-	c.do(c.gil, wish.Accept{Payment: c.do(c.ana, wish.Pay{Who: "Gil", Amount: "2.22 euro"})})
+	c.do(c.gil, payments.Accept{Payment: c.do(c.ana, payments.Pay{Who: "Gil", Amount: "2.22 euro"})})
 	marks := []string{"HUSH therapy", "HUSH stall", "HUSH moving", "13.37", "3.89"}
 	s := c.ana.See().State
 	euro, _ := s.People.Unit("euro")
@@ -103,7 +106,7 @@ func TestDiscreetPagesHideImportedBalancesAfterTheVote(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	all, bo := append(others, ana), webtest.OpenAsMember(t, others[0])
 	nodetest.Decide([]string{"bylaw:privacy=balances"}, all...)
-	ana.Does(wish.MoveIn{From: "timeoverflow", File: []byte("N,Name,Email,Balance\n1,Ana,,63000\n")})
+	ana.Does(service.MoveIn{From: "timeoverflow", File: []byte("N,Name,Email,Balance\n1,Ana,,63000\n")})
 	nodetest.AwaitSame(all...)
 	id := ana.See().OpenProposals()[0].ID
 	const table = `class="num">Opening balance</th>`
@@ -127,10 +130,10 @@ func TestDiscreetPagesHideALeaversBalance(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
 	bo, cy := others[0], others[1]
 	nodetest.Decide([]string{"bylaw:privacy=trades"}, ana, bo, cy)
-	cy.Does(wish.Pay{Who: "treasury", Amount: "3 hour"})
-	cy.Does(wish.Leave{Coop: cy.See().State.People.Name})
+	cy.Does(payments.Pay{Who: "treasury", Amount: "3 hour"})
+	cy.Does(people.Leave{Coop: cy.See().State.People.Name})
 	for h, want := range map[*nodetest.House]bool{ana: true, bo: false} {
-		h.Await("the balance", func(v *desk.View) bool { return len(desk.AllUnpaid(v.State)) == 1 })
+		h.Await("the balance", func(v *view.View) bool { return len(debts.AllUnpaid(v.State)) == 1 })
 		if strings.Contains(webtest.OpenAsMember(t, h).Get("/books/bank"), "balance of a former member") != want {
 			t.Errorf("the page should show the balance: %v", want)
 		}

@@ -6,7 +6,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -23,13 +24,13 @@ func BenchmarkTargetEverydayPages(b *testing.B) {
 			}
 			open, _ := c.fillOrder(6)
 			c.Reopen()
-			handover := c.Does(wish.OpenProposal{Title: "Teller", Effects: []string{"tellers:Member 17"}})
+			handover := c.Does(decide.OpenProposal{Title: "Teller", Effects: []string{"tellers:Member 17"}})
 			c.appendRecords(func() {
 				for _, p := range append(c.pens, c.teller) {
 					c.write(p, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: handover, Option: proposal.Yes}))
 				}
 			})
-			payment := c.Does(wish.Pay{Who: "Member 17", Amount: "1"})
+			payment := c.Does(payments.Pay{Who: "Member 17", Amount: "1"})
 			if s := c.See().State; s.InLog(payment) || s.Problems().Len() > 0 {
 				b.Fatalf("want a pending payment, and got %d rejected records", s.Problems().Len())
 			}

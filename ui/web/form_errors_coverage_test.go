@@ -8,8 +8,8 @@ import (
 	"coop/crdt/reason"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -50,7 +50,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	street, ana, others := nodetest.Willow(t, true, "Bo")
-	ana.Does(wish.ProposeBankAccount{Name: "Bank", Unit: "euro", Title: "Bank"})
+	ana.Does(banking.ProposeBankAccount{Name: "Bank", Unit: "euro", Title: "Bank"})
 	webtest.PassOpen("Bank", ana, others[0])
 	nodetest.Decide([]string{"bylaw:host-name=coop.example.org"}, ana, others[0])
 	member, newcomer := webtest.OpenAsMember(t, ana), webtest.NewBeginner(t, street, ana)
@@ -58,7 +58,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 	long, actions, covered := strings.Repeat("x", 5000), webtest.Actions(), map[string]bool{}
 	shop := webtest.NewPublicShop(t)
 	seller, request := webtest.OpenAsMember(t, shop.Ana), shop.Request(t, "Zoe")
-	sale, _ := shop.Sell(desk.SaleItem{Product: "Bread", Quantity: 1})
+	sale, _ := shop.Sell(view.SaleItem{Product: "Bread", Quantity: 1})
 	owes := "owes-" + others[0].See().Me.ID.String()
 	for _, c := range []struct {
 		by                   *webtest.User

@@ -12,7 +12,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -53,7 +53,7 @@ func TestFormsDropTheFragment(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	for _, at := range []string{
 		"/computer", webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Jam")),
-		"/decisions/" + ana.Does(wish.OpenProposal{Title: "T"}).String(),
+		"/decisions/" + ana.Does(decide.OpenProposal{Title: "T"}).String(),
 	} {
 		root, err := html.Parse(strings.NewReader(a.Get(at)))
 		if err != nil {

@@ -11,7 +11,8 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/parsetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/service/work"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -45,8 +46,8 @@ func TestEveryFieldHasAKind(t *testing.T) {
 func TestFiltersReadDatesAlike(t *testing.T) {
 	tier.Long(t)
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro"))
-	ana.Does(wish.Pay{Who: "treasury", Amount: "1"})
-	ana.Does(wish.AddHours{Hours: "2"})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "1"})
+	ana.Does(work.AddHours{Hours: "2"})
 	past := ana.Now().AddDate(0, -2, 0).Format(time.DateOnly)
 	for _, c := range [][3]string{
 		{"/money?from=", "day", past}, {"/money?to=", "day", past},

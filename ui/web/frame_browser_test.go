@@ -17,7 +17,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -59,14 +59,14 @@ type reviewedForm struct {
 	path, field, text string // where it is, and what to type into which field
 	sign              string // the action that signs
 	result            string // the template of the result
-	count             func(*desk.View) int
+	count             func(*view.View) int
 }
 
 var (
 	paying = reviewedForm{"/money/pay?to=Bo&unit=euro", "amount", "4.40", "sign", "payment",
-		func(v *desk.View) int { return len(v.State.Ledger.Pending(v.Me.ID)) }}
+		func(v *view.View) int { return len(v.State.Ledger.Pending(v.Me.ID)) }}
 	proposing = reviewedForm{"/decisions/new?what=poll", "title", "A bell for the door", "open", "decision",
-		func(v *desk.View) int { return len(v.OpenProposals()) }}
+		func(v *view.View) int { return len(v.OpenProposals()) }}
 )
 
 // review fills in the form and waits for its review.

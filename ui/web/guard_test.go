@@ -18,9 +18,11 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -86,7 +88,7 @@ func TestOnlyTheUsersBrowserIsAdmitted(t *testing.T) {
 			}
 		}
 	}
-	if n := nodetest.Ask(ana.House, func(v *desk.View) int { return v.State.Listings.Len() }); n != 0 {
+	if n := nodetest.Ask(ana.House, func(v *view.View) int { return v.State.Listings.Len() }); n != 0 {
 		t.Errorf("strangers posted %d listings", n)
 	}
 }
@@ -108,7 +110,7 @@ func TestFormSentTwiceTakesEffectOnce(t *testing.T) {
 	for _, p := range []*webtest.User{ana, ana, restarted} {
 		p.Post("/offers/new", "once", "abc", "kind", "offer", "title", "Bread")
 	}
-	if n := nodetest.Ask(ana.House, func(v *desk.View) int { return v.State.Listings.Len() }); n != 1 {
+	if n := nodetest.Ask(ana.House, func(v *view.View) int { return v.State.Listings.Len() }); n != 1 {
 		t.Errorf("there are %d offers", n)
 	}
 }
@@ -129,13 +131,13 @@ func TestHostileTextsStayText(t *testing.T) {
 	pages, kind := []string{"/", "/offers", "/find?q=a%E2%80%AEb"}, "offer"
 	for _, text := range hostile {
 		title := text
-		l := wish.Listing{Kind: &kind, Title: &title, Text: &text, Category: &text, Place: &text, Quantity: &text}
-		if bo.Try(t.Context(), wish.AddListing{Listing: l}) != nil { // some texts are not valid titles
+		l := market.Listing{Kind: &kind, Title: &title, Text: &text, Category: &text, Place: &text, Quantity: &text}
+		if bo.Try(t.Context(), market.AddListing{Listing: l}) != nil { // some texts are not valid titles
 			title = "Offer"
-			l = wish.Listing{Kind: &kind, Title: &title, Text: &text}
+			l = market.Listing{Kind: &kind, Title: &title, Text: &text}
 		}
-		id := bo.Does(wish.AddListing{Listing: l}).String()
-		bo.Does(wish.Comment{About: id, Text: text})
+		id := bo.Does(market.AddListing{Listing: l}).String()
+		bo.Does(market.Comment{About: id, Text: text})
 		pages = append(pages, "/offers/"+id)
 	}
 	nodetest.AwaitSame(ana, bo)
@@ -211,14 +213,14 @@ func TestJoinedEmojiDoNotWidenAPage(t *testing.T) {
 	wide := strings.Repeat("👩\u200d", 30) + "👩"
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
-	offer := ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &wide, Text: &wide, Place: &wide}}).String()
-	poll := ana.Does(wish.OpenProposal{Title: wide, Text: wide}).String()
-	ana.Does(wish.Comment{About: offer, Text: wide})
-	ana.Does(wish.Comment{About: poll, Text: "```\nsoup" + strings.Repeat(" ", 600) + "and 500 euro\n```"}) // nor may a code block
-	ana.Does(wish.Pay{Who: "treasury", Amount: "1", Note: wide})
-	unpaid := ana.Does(wish.Pay{Who: "Bo", Amount: "1", Note: wide}).String()
+	offer := ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &wide, Text: &wide, Place: &wide}}).String()
+	poll := ana.Does(decide.OpenProposal{Title: wide, Text: wide}).String()
+	ana.Does(market.Comment{About: offer, Text: wide})
+	ana.Does(market.Comment{About: poll, Text: "```\nsoup" + strings.Repeat(" ", 600) + "and 500 euro\n```"}) // nor may a code block
+	ana.Does(payments.Pay{Who: "treasury", Amount: "1", Note: wide})
+	unpaid := ana.Does(payments.Pay{Who: "Bo", Amount: "1", Note: wide}).String()
 	nodetest.AwaitSame(ana, others[0])
-	others[0].Does(wish.Decline{Payment: unpaid})
+	others[0].Does(payments.Decline{Payment: unpaid})
 	nodetest.AwaitSame(ana, others[0])
 	webtest.Run(t, ctx, chromedp.EmulateViewport(320, 900), webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	for _, path := range []string{"/", "/offers", "/offers/" + offer, "/decisions/" + poll, "/money", "/money/unpaid"} {

@@ -15,8 +15,13 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/banking"
+	"coop/node/service/market"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -32,7 +37,7 @@ type guestCoop struct {
 	payment, order    string
 }
 
-func (c guestCoop) do(h *nodetest.House, cmd wish.Command) string {
+func (c guestCoop) do(h *nodetest.House, cmd command.Command) string {
 	id := h.Does(cmd)
 	nodetest.AwaitSame(c.ana, c.bo, c.chi, c.gil)
 	return id.String()
@@ -43,33 +48,33 @@ func newGuestCoop(t *testing.T) guestCoop {
 	c := guestCoop{ana: ana, bo: others[0], chi: others[1], gil: nodetest.Join(t, street, ana.Code(0), "Gil")}
 	street.Meet(ana, c.bo, c.chi, c.gil)
 	c.gil.Await("joined", nodetest.Joined)
-	c.do(ana, wish.ProposeBankAccount{Name: "Current account", IBAN: webtest.BankIBAN, Unit: "euro"})
+	c.do(ana, banking.ProposeBankAccount{Name: "Current account", IBAN: webtest.BankIBAN, Unit: "euro"})
 	webtest.PassOpen("Current account", ana, c.bo, c.chi)
 
-	c.payment = c.do(c.bo, wish.Pay{Who: "Chi", Amount: "13.37 euro", Note: "HUSH therapy"})
-	c.do(c.chi, wish.Accept{Payment: c.payment})
-	c.do(c.chi, wish.Pay{Who: "treasury", Amount: "7.73 hour", Note: "HUSH fine"})
-	c.do(c.chi, wish.RequestPayout{Amount: "2.93", Unit: "euro"})
+	c.payment = c.do(c.bo, payments.Pay{Who: "Chi", Amount: "13.37 euro", Note: "HUSH therapy"})
+	c.do(c.chi, payments.Accept{Payment: c.payment})
+	c.do(c.chi, payments.Pay{Who: "treasury", Amount: "7.73 hour", Note: "HUSH fine"})
+	c.do(c.chi, banking.RequestPayout{Amount: "2.93", Unit: "euro"})
 	_, receipt := c.bo.Uploads("HUSH-receipt.pdf", nodetest.PDF(100))
 	receipt.Description = new("HUSH pharmacy")
-	c.do(c.bo, wish.ClaimExpense{Amount: "6.61 euro", Note: "HUSH plasters", Attached: receipt})
-	c.do(ana, wish.SendBill{Note: "HUSH party", Unit: "euro", Lines: []wish.BillLine{{Who: "Bo", Amount: "4.49"}}})
-	c.do(ana, wish.ProposeJournal{Note: "HUSH stall", Unit: "euro",
-		Legs: []wish.JournalLeg{{From: "Bo", To: "Chi", Amount: "4.49"}, {From: "Chi", To: "Ana", Amount: "4.49"}}})
+	c.do(c.bo, payments.ClaimExpense{Amount: "6.61 euro", Note: "HUSH plasters", Attached: receipt})
+	c.do(ana, payments.SendBill{Note: "HUSH party", Unit: "euro", Lines: []payments.BillLine{{Who: "Bo", Amount: "4.49"}}})
+	c.do(ana, payments.ProposeJournal{Note: "HUSH stall", Unit: "euro",
+		Legs: []payments.JournalLeg{{From: "Bo", To: "Chi", Amount: "4.49"}, {From: "Chi", To: "Ana", Amount: "4.49"}}})
 
-	van := c.do(ana, wish.AddListing{Listing: webtest.ListingCalled("Van")})
-	c.do(ana, wish.SetStock{Listing: van, Mode: "bookable"})
+	van := c.do(ana, market.AddListing{Listing: webtest.ListingCalled("Van")})
+	c.do(ana, market.SetStock{Listing: van, Mode: "bookable"})
 	tomorrow := ana.Now().AddDate(0, 0, 1).Format("2006-01-02")
-	c.do(ana, wish.AcceptDeal{Deal: c.do(c.bo, wish.RequestDeal{
+	c.do(ana, market.AcceptDeal{Deal: c.do(c.bo, market.RequestDeal{
 		Listing: van, Amount: "3.89 hour", From: tomorrow, Until: tomorrow, Note: "HUSH moving out",
 	})})
 
 	webtest.StockShelf(ana)
 	c.order = webtest.OpenMillOrder(webtest.MillList, ana, c.bo, c.chi, c.gil)
-	c.do(c.bo, wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "rice", Quantity: "5.75 kg"}}}) // 18.40
-	c.do(c.chi, wish.FillBasket{Order: c.order, Lines: []wish.BasketLine{{Code: "juice", Count: "2"}}})
-	c.do(ana, wish.CloseOrder{Order: c.order})
-	c.do(c.bo, wish.Pay{Who: "Gil", Amount: "1", Unit: "hour", Note: "Welcome, Gil"})
+	c.do(c.bo, orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "rice", Quantity: "5.75 kg"}}}) // 18.40
+	c.do(c.chi, orders.FillBasket{Order: c.order, Lines: []orders.BasketLine{{Code: "juice", Count: "2"}}})
+	c.do(ana, orders.CloseOrder{Order: c.order})
+	c.do(c.bo, payments.Pay{Who: "Gil", Amount: "1", Unit: "hour", Note: "Welcome, Gil"})
 	return c
 }
 
@@ -114,7 +119,7 @@ func (c guestCoop) everyAddress(t *testing.T, member *webtest.User) (all []strin
 				"/money/statement?save=csv&unit="+unit+"&who="+webtest.IDOf(h))
 		}
 	}
-	queue = append(queue, nodetest.Ask(c.ana, func(v *desk.View) (paths []string) {
+	queue = append(queue, nodetest.Ask(c.ana, func(v *view.View) (paths []string) {
 		for ref := range history.Ref(v.Coop.History().Len()) {
 			if at := v.Coop.History().At(ref); at.Kind != "ack" {
 				for _, page := range []string{"/records/", "/payments/", "/erase/", "/entries/", "/deals/"} {
@@ -166,7 +171,7 @@ func TestGuestSeesNobodyElsesMoney(t *testing.T) {
 			t.Errorf("no page shows %q to a member, so the test proves nothing about it", mark)
 		}
 	}
-	balances := nodetest.Ask(c.ana, func(v *desk.View) (all []string) {
+	balances := nodetest.Ask(c.ana, func(v *view.View) (all []string) {
 		accounts, _ := api.AccountsRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.AccountRequest{})
 		for _, b := range accounts.Balances {
 			if !strings.HasSuffix(b.Balance, ".00") {
@@ -212,7 +217,7 @@ func TestGuestSeesTheAccountsThatTheyUse(t *testing.T) {
 		t.Errorf("the API answers %+v, %v", p, err)
 	}
 
-	c.do(c.bo, wish.AddHelper{Helper: "Gil"})
+	c.do(c.bo, people.AddHelper{Helper: "Gil"})
 	webtest.CheckPageTexts(t, guest, "/payments/"+c.payment, "HUSH therapy")
 	webtest.CheckPageTexts(t, guest, "/money/statement?unit=euro&who=Bo", "HUSH therapy")
 	webtest.CheckPageTexts(t, guest, "/expenses", "HUSH plasters")

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/sim/flood"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -24,7 +24,7 @@ func BenchmarkTargetDevicelessPages(b *testing.B) {
 		names = append(names, fmt.Sprint("Neighbour ", i))
 	}
 	for part := range slices.Chunk(names, member.MaxDeviceless) {
-		c.Votes(c.Does(wish.ProposeWithoutDevice{Names: part, Helpers: []string{"Ana"}}), proposal.Yes)
+		c.Votes(c.Does(people.ProposeWithoutDevice{Names: part, Helpers: []string{"Ana"}}), proposal.Yes)
 	}
 	people := c.See().State.People
 	c.appendRecords(func() {

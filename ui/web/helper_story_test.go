@@ -13,7 +13,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -44,7 +44,7 @@ func TestMembersWithoutDevicesTakePart(t *testing.T) {
 
 // voteFor has Ana and Bo pass the only open proposal.
 func (y everyone) voteFor() {
-	id := nodetest.Ask(y.ana.House, func(v *desk.View) record.ID { return v.OpenProposals()[0].ID })
+	id := nodetest.Ask(y.ana.House, func(v *view.View) record.ID { return v.OpenProposals()[0].ID })
 	for _, voter := range []webtest.Tab{y.ana, y.bo} {
 		voter.Open("/decisions/" + id.String())
 		y.submit(voter, "vote", "option", "yes")
@@ -103,7 +103,7 @@ func (y everyone) bookHours() {
 func (y everyone) admit(code, name, warning string) webtest.Tab {
 	h := nodetest.JoinByPhone(y.t, y.street, code, name)
 	y.street.Meet(y.ana.House, h)
-	y.ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
+	y.ana.Await("the request", func(v *view.View) bool { return len(v.PendingJoins()) > 0 })
 	y.ana.Open("/people")
 	y.ana.WantText(warning)
 	y.submit(y.ana, "admit")

@@ -24,8 +24,10 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/web"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -322,13 +324,13 @@ func TestPagesHaveNoUntranslatedText(t *testing.T) {
 	nodetest.Decide([]string{"budget:Bo,6 euro,mill,2,30"}, ana, bo)
 	for _, effects := range [][]string{nil, {"budget:Bo,6 euro,flour"}, {"office:Bo,moderator"}, {"bylaw:quorum=40"}, {"rest:Chi"},
 		{"credit-limit:Bo,80 hour"}, {"tellers:Ana,Bo,Chi"}} {
-		bo.Does(wish.OpenProposal{Title: "T", Text: "Why", Effects: effects})
+		bo.Does(decide.OpenProposal{Title: "T", Text: "Why", Effects: effects})
 	}
 	price := "gift"
-	bread := bo.Does(wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &offer, Price: &price}}).String()
-	bo.Does(wish.Comment{About: bread, Text: "Fresh"})
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "euro"})
-	bo.Does(wish.Request{Who: "Ana", Amount: "1", Unit: "hour"})
+	bread := bo.Does(market.AddListing{Listing: market.Listing{Kind: &offer, Title: &offer, Price: &price}}).String()
+	bo.Does(market.Comment{About: bread, Text: "Fresh"})
+	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "euro"})
+	bo.Does(payments.Request{Who: "Ana", Amount: "1", Unit: "hour"})
 	nodetest.AwaitSame(ana, bo, others[1])
 	p := webtest.OpenAsMember(t, ana, brackets)
 	walk(t, p, 6, noEnglish)
@@ -508,8 +510,8 @@ func TestPriceIsTypedInTheUsersLanguage(t *testing.T) {
 		typed, shown, kept := price[0], price[1], price[2]
 		offer := webtest.PagePath(ana.Post("/offers/new", "kind", "offer", "title", "T", "price", typed))
 		webtest.WantText(t, ana.Get(offer), shown)
-		l := nodetest.Ask(ana.House, func(v *desk.View) listing.Listing {
-			l, _ := desk.FindListing(v.State, offer[len("/offers/"):])
+		l := nodetest.Ask(ana.House, func(v *view.View) listing.Listing {
+			l, _ := view.FindListing(v.State, offer[len("/offers/"):])
 			return l
 		})
 		if got := l.Price.String(); got != kept {

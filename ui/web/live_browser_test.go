@@ -8,7 +8,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -84,7 +85,7 @@ func TestClickMissesAButtonThatJustMovedIn(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, payers := webtest.OpenAsMember(t, ana), map[string]*nodetest.House{}
 	for _, h := range others {
-		payers[h.Does(wish.Pay{Who: "Ana", Amount: "1"}).String()] = h
+		payers[h.Does(payments.Pay{Who: "Ana", Amount: "1"}).String()] = h
 	}
 	nodetest.AwaitSame(append(others, ana)...)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/money"))
@@ -108,7 +109,7 @@ func TestClickMissesAButtonThatJustMovedIn(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	payers[first].Does(wish.Cancel{Payment: first})
+	payers[first].Does(payments.Cancel{Payment: first})
 	if got, err := chromedp.Run(ctx, chromedp.Poll[string](`window.pressed`)); got != "at once false, later true" {
 		t.Errorf("a press counts: %s %v", got, err)
 	}
@@ -143,7 +144,7 @@ func TestLiveVotesKeepTheTypedReason(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
-	at := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
+	at := "/decisions/" + ana.Does(decide.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
 	nodetest.AwaitSame(append(others, ana)...)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+at),
 		chromedp.SendKeys(chromedp.CSS("#reason"), "He can"))

@@ -12,8 +12,11 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -49,13 +52,13 @@ func TestChangesByOthersStayInLiveRegions(t *testing.T) {
 	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, bo, all := webtest.OpenAsMember(t, ana), others[0], append(others, ana)
-	bread := bo.Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")}).String()
-	office := bo.Does(wish.OpenProposal{Title: "Bo pays", Text: "He can count.",
+	bread := bo.Does(market.AddListing{Listing: webtest.ListingCalled("Bread")}).String()
+	office := bo.Does(decide.OpenProposal{Title: "Bo pays", Text: "He can count.",
 		Effects: []string{"office:Bo,treasurer", "budget:Bo,1 hour,flour"}}).String()
-	text := bo.Does(wish.DraftProposal{Title: "House rules", Text: "Close the door."})
+	text := bo.Does(decide.DraftProposal{Title: "House rules", Text: "Close the door."})
 	draft := text.String()
-	paid := ana.Does(wish.Pay{Who: "Bo", Amount: "2"}).String()
-	unpaid := ana.Does(wish.Pay{Who: "Bo", Amount: "3"}).String()
+	paid := ana.Does(payments.Pay{Who: "Bo", Amount: "2"}).String()
+	unpaid := ana.Does(payments.Pay{Who: "Bo", Amount: "3"}).String()
 	nodetest.AwaitSame(all...)
 	a.Get("/") // the first visit shows an extra note
 	before := map[string][]string{}
@@ -66,19 +69,19 @@ func TestChangesByOthersStayInLiveRegions(t *testing.T) {
 	} {
 		before[path] = staticText(t, path, a.Get(path))
 	}
-	bo.Does(wish.EditListing{ID: bread, Listing: wish.Listing{
+	bo.Does(market.EditListing{ID: bread, Listing: market.Listing{
 		Title: new("Rye bread"), Text: new("On Fridays"), Price: new("2 hour"), Place: new("Depot")}})
-	bo.Does(wish.CloseListing{ID: bread})
-	bo.Does(wish.AddListing{Listing: webtest.ListingCalled("White bread")})
-	bo.Does(wish.EditText{Draft: draft, Text: "Close the shed."})
-	others[1].Does(wish.EditText{Draft: draft, Text: "Close the gate.", Base: []record.ID{text}})
-	bo.Does(wish.Accept{Payment: paid})
-	bo.Does(wish.Decline{Payment: unpaid})
-	bo.Does(wish.Pay{Who: "treasury", Amount: "1"})
-	bo.Does(wish.Request{Who: "Ana", Amount: "1"})
+	bo.Does(market.CloseListing{ID: bread})
+	bo.Does(market.AddListing{Listing: webtest.ListingCalled("White bread")})
+	bo.Does(decide.EditText{Draft: draft, Text: "Close the shed."})
+	others[1].Does(decide.EditText{Draft: draft, Text: "Close the gate.", Base: []record.ID{text}})
+	bo.Does(payments.Accept{Payment: paid})
+	bo.Does(payments.Decline{Payment: unpaid})
+	bo.Does(payments.Pay{Who: "treasury", Amount: "1"})
+	bo.Does(payments.Request{Who: "Ana", Amount: "1"})
 	for _, h := range others {
-		h.Does(wish.Comment{About: office, Text: "Good."})
-		h.Does(wish.Vote{Proposal: office, Option: "yes"})
+		h.Does(market.Comment{About: office, Text: "Good."})
+		h.Does(decide.Vote{Proposal: office, Option: "yes"})
 	}
 	nodetest.AwaitSame(all...)
 	for path, said := range before {
@@ -95,10 +98,10 @@ func without(all, these []string) []string {
 // TestSharedFiguresSayWhoHasSynced checks that pages with shared figures say how many other people have synced recently.
 func TestSharedFiguresSayWhoHasSynced(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
-	a, poll := webtest.OpenAsMember(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"}).String()
+	a, poll := webtest.OpenAsMember(t, ana), ana.Does(decide.OpenProposal{Title: "A bell"}).String()
 	nodetest.AwaitSame(append(others, ana)...)
 	street.Part(ana)
-	ana.Await("she is alone", func(v *desk.View) bool { return !v.Apart().IsZero() })
+	ana.Await("she is alone", func(v *view.View) bool { return !peers.Apart(v).IsZero() })
 	ana.Sleep(48 * time.Hour)
 	for _, path := range []string{
 		"/", "/money", "/money/statement", "/treasury", "/decisions", "/decisions/" + poll, "/people/" + webtest.IDOf(others[0]),

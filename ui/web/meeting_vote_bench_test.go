@@ -11,7 +11,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/sim/flood"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -29,10 +29,10 @@ func BenchmarkTargetChairPage(b *testing.B) {
 		c.pens = flood.Enrol(people, c.teller.Key, 1, members, func(kind string, body []byte) { c.write(c.teller, kind, body) })
 		c.write(c.teller, proposal.KindCast, yes(c.last.ID))
 	})
-	id := c.Does(wish.CallMeeting{Title: "AGM", Start: c.Now().Format(time.RFC3339), Agenda: "All", Secretary: "Member 100"})
+	id := c.Does(decide.CallMeeting{Title: "AGM", Start: c.Now().Format(time.RFC3339), Agenda: "All", Secretary: "Member 100"})
 	var polls []record.ID
 	for i := range items {
-		polls = append(polls, c.Does(wish.OpenProposal{Title: fmt.Sprint("Motion ", i), Meeting: id.String()}))
+		polls = append(polls, c.Does(decide.OpenProposal{Title: fmt.Sprint("Motion ", i), Meeting: id.String()}))
 	}
 	c.appendRecords(func() {
 		for _, pen := range c.pens[:present] {
@@ -52,7 +52,7 @@ func BenchmarkTargetChairPage(b *testing.B) {
 	for b.Loop() {
 		webtest.WithinMilliseconds(b, "attendance", 50, 5, func() {
 			names = append(names[1:], names[0]) // another list each time
-			c.Does(wish.SignAttendance{Meeting: id.String(), Present: names[:meeting.MaxPresent]})
+			c.Does(decide.SignAttendance{Meeting: id.String(), Present: names[:meeting.MaxPresent]})
 		})
 		webtest.WithinMilliseconds(b, "page", 50, 21, func() { ana.Get(at) })
 	}

@@ -2,6 +2,7 @@ package web
 
 import (
 	"coop/crdt/rules/member"
+	"coop/node/service/accounts"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -75,7 +76,7 @@ var pagesInUse = map[string]func(*api.Presenter) bool{
 }
 
 func buysInBulk(pr *api.Presenter) bool { return pr.State.Orders.Suppliers.Len() > 0 }
-func hasBank(pr *api.Presenter) bool    { return len(pr.TopUpUnits()) > 0 }
+func hasBank(pr *api.Presenter) bool    { return len(accounts.TopUpUnits(pr.View)) > 0 }
 func hasClasses(pr *api.Presenter) bool { return pr.State.People.Classes.Len() > 0 }
 
 func chargesLevies(pr *api.Presenter) bool {

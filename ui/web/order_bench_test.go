@@ -19,8 +19,9 @@ import (
 	"coop/internal/lab/resident"
 	"coop/internal/lab/target"
 	"coop/internal/sim/flood"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -41,11 +42,11 @@ type foodCoop struct {
 }
 
 // enrolHouseholds has the teller execute some commands, stops its node, and adds the households.
-func enrolHouseholds(b *testing.B, first ...wish.Command) *foodCoop {
+func enrolHouseholds(b *testing.B, first ...command.Command) *foodCoop {
 	return enrol(b, households, first...)
 }
 
-func enrol(b *testing.B, households int, first ...wish.Command) *foodCoop {
+func enrol(b *testing.B, households int, first ...command.Command) *foodCoop {
 	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro"), b: b,
 		random: rand.New(rand.NewPCG(1, 1)), lines: basketLines}
 	nodetest.Decide([]string{"bylaw:credit-limit/euro=1000000"}, c.House)
@@ -146,26 +147,26 @@ func BenchmarkTargetOrder(b *testing.B) {
 		}
 		b.ReportMetric(float64(len(page))/1000, "page-kB")
 		webtest.WithinMilliseconds(b, "close", 200, 1, func() {
-			house.Does(wish.CloseOrder{Order: id})
+			house.Does(orders.CloseOrder{Order: id})
 			house.See().State.Orders.Allocate(webtest.LatestOrder(house))
 		})
-		house.Does(wish.DeliverOrder{Order: id})
-		webtest.ReportMilliseconds(b, "settle", 1, func() { house.Does(wish.SettleOrder{Order: id}) })
+		house.Does(orders.DeliverOrder{Order: id})
+		webtest.ReportMilliseconds(b, "settle", 1, func() { house.Does(orders.SettleOrder{Order: id}) })
 	}
 }
 
 // BenchmarkTargetImportIntoOrder measures importing new prices for 20,000 articles while an order with 300 baskets is
 // open (target 5 s and 200 MB).
 func BenchmarkTargetImportIntoOrder(b *testing.B) {
-	priced := func(price string) wish.ImportCatalogue {
+	priced := func(price string) orders.ImportCatalogue {
 		list := []byte("supplier,code,name,category,price,unit,case\n")
 		for i := range order.MaxLargeCatalogue {
 			list = fmt.Appendf(list, "Wholesale,%d,Organic article %[1]d,Shelf %d,%s,500 g,6\n", 100_000+i, i%40, price)
 		}
-		return wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(string(list))}
+		return orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(string(list))}
 	}
 	for range b.N {
-		c := enrolHouseholds(b, priced("1.25"), wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Wholesale"}})
+		c := enrolHouseholds(b, priced("1.25"), orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Wholesale"}})
 		for _, p := range c.pens {
 			body := order.LinesBody{Order: c.order}
 			for _, n := range c.random.Perm(order.MaxLargeCatalogue)[:basketLines] {
@@ -193,7 +194,7 @@ func BenchmarkTargetImportIntoOrder(b *testing.B) {
 
 // storedBytes returns the size of all records that a node holds.
 func storedBytes(h *nodetest.House) int {
-	return nodetest.Ask(h, func(v *desk.View) (size int) {
+	return nodetest.Ask(h, func(v *view.View) (size int) {
 		for ref := range history.Ref(v.Coop.History().Len()) {
 			size += len(v.Load(ref).Encode())
 		}
@@ -214,13 +215,13 @@ func BenchmarkTargetCatalogueOrder(b *testing.B) {
 	}
 	for range b.N {
 		house := nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro")
-		house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(list.String())})
+		house.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(list.String())})
 		before := storedBytes(house)
-		house.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Wholesale"}})
+		house.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Wholesale"}})
 		target.AtMost(b, float64(storedBytes(house)-before)/1000, "open-kB", 100)
-		basket := wish.FillBasket{Order: webtest.LatestOrder(house).ID.String()}
+		basket := orders.FillBasket{Order: webtest.LatestOrder(house).ID.String()}
 		for i := range basketLines {
-			basket.Lines = append(basket.Lines, wish.BasketLine{Code: fmt.Sprint(100_000 + 600*i), Count: "1"})
+			basket.Lines = append(basket.Lines, orders.BasketLine{Code: fmt.Sprint(100_000 + 600*i), Count: "1"})
 		}
 		house.Does(basket)
 		ana, at := webtest.OpenAsMember(b, house), "/orders/"+basket.Order

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/sim/flood"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -44,9 +44,9 @@ func BenchmarkTargetResultPage(b *testing.B) {
 		c.pens = flood.Enrol(people, c.teller.Key, 1, members, func(kind string, body []byte) { c.write(c.teller, kind, body) })
 		c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
 	})
-	election := wish.OpenProposal{Title: "Board", Type: "elect", Seats: 7}
+	election := decide.OpenProposal{Title: "Board", Type: "elect", Seats: 7}
 	for i := range candidates {
-		election.Options = append(election.Options, wish.PollOption{Person: fmt.Sprint("Member ", 100+i)})
+		election.Options = append(election.Options, decide.PollOption{Person: fmt.Sprint("Member ", 100+i)})
 	}
 	id := c.Does(election)
 	poll := c.See().State.Proposals.PollOf(id)

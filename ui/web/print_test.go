@@ -13,7 +13,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -26,15 +27,15 @@ func TestPagesPrintWholeWithoutControls(t *testing.T) {
 	bo, chiara := others[0], others[1]
 	a := webtest.OpenAsMember(t, ana)
 	for range 40 {
-		ana.Does(wish.Pay{Who: "treasury", Amount: "0.25", Note: "Dues"})
+		ana.Does(payments.Pay{Who: "treasury", Amount: "0.25", Note: "Dues"})
 	}
-	ana.Does(wish.Pay{Who: "treasury", Amount: "1", Note: strings.Repeat("Donaudampfschifffahrt", 12)})
-	bike := ana.Does(wish.OpenProposal{Title: "A second cargo bike", Text: "One bike makes the trip four times.\n\n- It lives in the shed.",
+	ana.Does(payments.Pay{Who: "treasury", Amount: "1", Note: strings.Repeat("Donaudampfschifffahrt", 12)})
+	bike := ana.Does(decide.OpenProposal{Title: "A second cargo bike", Text: "One bike makes the trip four times.\n\n- It lives in the shed.",
 		Effects: []string{"budget:Bo,480 euro,a used cargo bike,3,30"}})
-	ana.Does(wish.Vote{Proposal: bike.String(), Option: "no", Reason: "Too dear."})
-	ana.Does(wish.Vote{Proposal: bike.String(), Option: "yes", Reason: "It is worth it."})
+	ana.Does(decide.Vote{Proposal: bike.String(), Option: "no", Reason: "Too dear."})
+	ana.Does(decide.Vote{Proposal: bike.String(), Option: "yes", Reason: "It is worth it."})
 	nodetest.AwaitSame(ana, bo, chiara)
-	bo.Does(wish.Vote{Proposal: bike.String(), Option: "yes"})
+	bo.Does(decide.Vote{Proposal: bike.String(), Option: "yes"})
 	nodetest.AwaitSame(ana, bo, chiara)
 
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.PreferTheme("light"))

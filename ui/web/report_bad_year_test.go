@@ -10,8 +10,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/reconcile"
+	"coop/node/service/banking/reconcile"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -40,7 +40,7 @@ func (y badYear) importMonth(rows []string, choices ...string) {
 
 // openEntry has Ana open the bank entry with an amount in cents, and returns its path.
 func (y badYear) openEntry(amount int64) string {
-	path := nodetest.Ask(y.ana.House, func(v *desk.View) (path string) {
+	path := nodetest.Ask(y.ana.House, func(v *view.View) (path string) {
 		for k := range v.State.Bank.Posted.All() {
 			if k.Amount == amount {
 				path = "/entries/" + v.State.Bank.PaymentOf(k).String()
@@ -96,7 +96,7 @@ func (y badYear) enterAtYearEnd(amount, from, to string) {
 // review has Chi open the auditor's page, once everything is confirmed.
 func (y badYear) review(want ...string) {
 	y.t.Helper()
-	y.chi.Await("nothing is pending", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
+	y.chi.Await("nothing is pending", func(v *view.View) bool { return len(v.State.Pending) == 0 })
 	y.chi.Open("/books/year?year=" + y.name())
 	y.chi.WantText(want...)
 }
@@ -131,7 +131,7 @@ func TestAccountsAddUpAfterABadYear(t *testing.T) {
 	y.ana.Open("/books/year?year=" + y.name())
 	y.ana.Click("Propose to adopt the accounts")
 	y.propose()
-	y.chi.Await("the year is final", func(v *desk.View) bool { return v.State.Committed.Years.FinalThrough() > 0 })
+	y.chi.Await("the year is final", func(v *view.View) bool { return v.State.Committed.Years.FinalThrough() > 0 })
 
 	y.review("Adopted by the members")
 	y.chi.Click("View the full report")

@@ -13,9 +13,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/reconcile"
-	"coop/node/wish"
+	"coop/node/service/banking/reconcile"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -56,7 +56,7 @@ func (y *treasurersYear) submit(tab webtest.Tab, do string, fields ...string) {
 // pass has everyone vote for the proposal that Ana has just opened.
 func (y *treasurersYear) pass() {
 	y.t.Helper()
-	open := func(v *desk.View) (id string) {
+	open := func(v *view.View) (id string) {
 		for _, p := range v.OpenProposals() {
 			id = p.ID.String()
 		}
@@ -66,7 +66,7 @@ func (y *treasurersYear) pass() {
 	y.submit(y.ana, "vote", "option", "yes")
 	for _, h := range y.houses[1:] {
 		if id := nodetest.Ask(h, open); id != "" {
-			h.Does(wish.Vote{Proposal: id, Option: "yes"})
+			h.Does(decide.Vote{Proposal: id, Option: "yes"})
 			nodetest.AwaitSame(y.houses...)
 		}
 	}
@@ -162,7 +162,7 @@ func (y *treasurersYear) writeOffDee() {
 	y.houses = y.houses[:3]
 	y.dee.Open("/computer")
 	y.submit(y.dee, "leave", "coop", "Willow Street")
-	y.ana.Await("Dee has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 3 })
+	y.ana.Await("Dee has left", func(v *view.View) bool { return len(v.State.People.Voters()) == 3 })
 	y.ana.Open("/books/leavers")
 	y.ana.Click("Propose to write off €5.00")
 	y.propose()
@@ -198,7 +198,7 @@ func TestYearOfBooksMatchesTheBank(t *testing.T) {
 
 	y.ana.Open(y.account)
 	y.ana.WantText("€606.10 Reconciled through")
-	y.ana.Await("the dividend", func(v *desk.View) bool { return v.State.Committed.Books.Dividends.Len() > 0 })
+	y.ana.Await("the dividend", func(v *view.View) bool { return v.State.Committed.Books.Dividends.Len() > 0 })
 	nodetest.AwaitSame(y.houses...)
 	y.chi.Open("/books?unit=euro&from=")
 	webtest.Run(t, ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))

@@ -8,18 +8,19 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/messages"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
 // manyMessages is a command that sends 50 messages to a person.
 type manyMessages string
 
-func (to manyMessages) Records(a *wish.Author) (all []wish.Unsigned, err error) {
+func (to manyMessages) Records(a *command.Author) (all []command.Unsigned, err error) {
 	for i := 0; i < 50 && err == nil; i++ {
-		var one []wish.Unsigned
-		one, err = wish.SendMessage{To: string(to), Text: fmt.Sprint("Could you bring the ladder on day ", i)}.Records(a)
+		var one []command.Unsigned
+		one, err = messages.SendMessage{To: string(to), Text: fmt.Sprint("Could you bring the ladder on day ", i)}.Records(a)
 		all = append(all, one...)
 	}
 	return all, err
@@ -28,7 +29,7 @@ func (to manyMessages) Records(a *wish.Author) (all []wish.Unsigned, err error) 
 // talkativeCoop returns the founder of a co-op with 500 messages for each round, of which a tenth are to her.
 func talkativeCoop(b *testing.B, rounds int) (*nodetest.Street, *nodetest.House) {
 	street, ana, others := nodetest.Willow(b, true, "Bo", "Chi")
-	others[0].Does(wish.SendMessage{To: "Ana", Text: "Hello"}) // so that Home always has the same row
+	others[0].Does(messages.SendMessage{To: "Ana", Text: "Hello"}) // so that Home always has the same row
 	for range rounds {
 		others[0].Does(manyMessages("Ana"))
 		for i := range 9 {
@@ -61,21 +62,21 @@ func BenchmarkTargetMessages(b *testing.B) {
 		median := func(all []time.Duration) float64 { slices.Sort(all); return all[len(all)/2].Seconds() }
 		target.AtMost(b, 100*(median(took[1])/median(took[0])-1), "home-%-slower", 10)
 
-		messages := nodetest.Ask(ana, func(v *desk.View) []*desk.Message { return v.Messages(v.Correspondents()[0]) })
+		inbox := nodetest.Ask(ana, func(v *view.View) []*messages.Message { return messages.Messages(v, messages.Correspondents(v)[0]) })
 		page := 0
 		webtest.WithinMilliseconds(b, "conversation", 30, 11, func() {
 			page++
-			users[1].Get("/messages/Bo?after=" + messages[25*page].ID.String())
+			users[1].Get("/messages/Bo?after=" + inbox[25*page].ID.String())
 		})
 
 		ana.Reopen()
 		phone := nodetest.JoinByPhone(b, street, ana.DeviceCode(0), "phone")
 		webtest.WithinMilliseconds(b, "new-device", 5000, 1, func() {
 			street.Meet(ana, phone)
-			phone.Await("the keys", func(v *desk.View) bool { return v.State != nil && v.State.Deliveries.Len() >= 5 })
+			phone.Await("the keys", func(v *view.View) bool { return v.State != nil && v.State.Deliveries.Len() >= 5 })
 		})
-		if nodetest.Ask(phone, func(v *desk.View) bool {
-			return slices.ContainsFunc(messages, func(m *desk.Message) bool { _, err := v.Unseal(m.ID); return err != nil })
+		if nodetest.Ask(phone, func(v *view.View) bool {
+			return slices.ContainsFunc(inbox, func(m *messages.Message) bool { _, err := v.Unseal(m.ID); return err != nil })
 		}) {
 			b.Error("the new device cannot open every message")
 		}

@@ -15,10 +15,12 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/filesync"
 	"coop/node/keys"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/market"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/sync/bundle"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
@@ -47,7 +49,7 @@ func plantMarks(t *testing.T, anas, bos *nodetest.House, settle func()) (planted
 		settle()
 		return webtest.PagePath(page)
 	}
-	listing := anas.Does(wish.AddListing{Listing: webtest.ListingCalled("Sewing")}).String()
+	listing := anas.Does(market.AddListing{Listing: webtest.ListingCalled("Sewing")}).String()
 	send(ana, "/messages/"+webtest.IDOf(bos), "send", "text", word("message"))
 	send(bo, "/messages/"+webtest.IDOf(anas)+"?about="+listing, "send", "text", word("listing"))
 	send(bo, "/agreement", "answer", "text", word("answers"))
@@ -62,11 +64,11 @@ func plantMarks(t *testing.T, anas, bos *nodetest.House, settle func()) (planted
 	send(bo, deal, "cancel", "message", word("cancel"))
 	webtest.CheckPageTexts(t, ana, deal, mark+"deal", mark+"cancel")
 	webtest.CheckPageTexts(t, bo, "/money/statement", mark+"payment", mark+"refund")
-	anas.Does(wish.MoveIn{From: "timeoverflow", Details: true,
+	anas.Does(service.MoveIn{From: "timeoverflow", Details: true,
 		File: []byte("N,Name,Email,Balance\n1,Ana," + word("imported") + ",0\n")})
-	anas.Does(wish.SaveClient{Client: "School", New: true, Rate: "30 euro"})
-	anas.Does(wish.SetClientNotes{Client: "School", Text: mark + "door"})
-	webtest.CheckPageTexts(t, ana, "/clients/"+anas.See().Clients()[0].ID.String(), mark+"door")
+	anas.Does(work.SaveClient{Client: "School", New: true, Rate: "30 euro"})
+	anas.Does(work.SetClientNotes{Client: "School", Text: mark + "door"})
+	webtest.CheckPageTexts(t, ana, "/clients/"+work.Clients(anas.See())[0].ID.String(), mark+"door")
 	settle()
 	return planted
 }
@@ -122,11 +124,11 @@ func everyFile(t *testing.T, h *nodetest.House) map[string]string {
 	files := map[string]string{
 		"sync file": decrypt(drive.Bytes(), h.DataDir.Device()), "backup": decrypt(h.Backup(), phrase.Root()),
 	}
-	return nodetest.Ask(h, func(v *desk.View) map[string]string {
+	return nodetest.Ask(h, func(v *view.View) map[string]string {
 		for ref := range history.Ref(v.Coop.History().Len()) {
 			files["records"] += string(v.Load(ref).Body)
 		}
-		files["reminders"] = fmt.Sprint(v.Reminders(func(r reason.Reason) string { return r.Error() }))
+		files["reminders"] = fmt.Sprint(service.Reminders(v, func(r reason.Reason) string { return r.Error() }))
 		for _, table := range api.Tables() {
 			rows, _ := api.TableRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.TableRequest{Name: table.Name})
 			encoded, _ := json.Marshal(rows)

@@ -15,7 +15,7 @@ import (
 	"coop/internal/sim/activity"
 	"coop/internal/sim/flood"
 	"coop/node/filesync"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -36,7 +36,7 @@ func openLargeSecretPoll(b *testing.B, street *nodetest.Street) (*foodCoop, reco
 		c.pens = flood.Enrol(s.People, c.teller.Key, 1, 1001, func(kind string, body []byte) { c.write(c.teller, kind, body) })
 		c.write(c.teller, proposal.KindCast, yes(c.last.ID))
 	})
-	id := c.Does(wish.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Member 1,Member 2,Member 3"}})
+	id := c.Does(decide.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Member 1,Member 2,Member 3"}})
 	commit(func(*coop.State) {
 		for _, pen := range c.pens[:700] {
 			c.write(pen, proposal.KindCast, yes(id))
@@ -52,9 +52,9 @@ func openLargeSecretPoll(b *testing.B, street *nodetest.Street) (*foodCoop, reco
 			}
 		})
 	}
-	election := wish.OpenProposal{Title: "Board", Type: "approve", Secret: true}
+	election := decide.OpenProposal{Title: "Board", Type: "approve", Secret: true}
 	for i := range 10 {
-		election.Options = append(election.Options, wish.PollOption{Person: fmt.Sprint("Member ", 100+i)})
+		election.Options = append(election.Options, decide.PollOption{Person: fmt.Sprint("Member ", 100+i)})
 	}
 	id = c.Does(election)
 	commit(func(*coop.State) {
@@ -74,7 +74,7 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 		reader.Await("joining", nodetest.Joined)
 		nodetest.AwaitSame(c.House, reader)
 		reader.Close()
-		c.Does(wish.DraftProposal{Title: "Agenda"}) // appendRecords continues from the teller's own record
+		c.Does(decide.DraftProposal{Title: "Agenda"}) // appendRecords continues from the teller's own record
 		s := c.See().State
 		c.appendRecords(func() {
 			for i, pen := range c.pens {

@@ -9,7 +9,8 @@ import (
 	"coop/crdt/rules/meeting"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -33,8 +34,8 @@ func TestSeededCoopsRepeat(t *testing.T) {
 func TestMeetingLinksOnlyToExistingMinutes(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, me, bo := webtest.OpenAsMember(t, ana), ana.See().Me.ID, others[0].See().Me.ID
-	draft := ana.Does(wish.DraftProposal{Title: "Agenda", Text: "Nothing"})
-	offer := ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Bread")}})
+	draft := ana.Does(decide.DraftProposal{Title: "Agenda", Text: "Nothing"})
+	offer := ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Bread")}})
 	for _, doc := range []record.ID{draft, offer, me} {
 		id := ana.Does(webtest.SignedAsIs{Kind: meeting.KindCall, Body: meeting.CallBody{
 			Title: "Assembly", Doc: doc, Version: []record.ID{doc}, Start: ana.Now().UnixMilli(), Chair: me, Secretary: bo,

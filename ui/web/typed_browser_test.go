@@ -9,7 +9,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -51,13 +51,13 @@ func TestLiveUpdateTakesAwayABallotThatNoLongerApplies(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, tab := others[0], webtest.OpenTab(t, ctx, ana)
 	for _, reason := range []string{"", "Too dear"} {
-		id := bo.Does(wish.OpenProposal{Title: "A new oven " + reason}).String()
+		id := bo.Does(decide.OpenProposal{Title: "A new oven " + reason}).String()
 		nodetest.AwaitSame(ana, bo)
 		tab.Open("/decisions/" + id)
 		if reason != "" {
 			typeGuarded(t, ctx, "#reason", reason)
 		}
-		bo.Does(wish.WithdrawProposal{Proposal: id})
+		bo.Does(decide.WithdrawProposal{Proposal: id})
 		webtest.Run(t, ctx, chromedp.WaitReady(chromedp.CSS("form[data-retired]")))
 		const shown = `[...document.querySelectorAll('#reason, [value=vote], .retired')]
 			.filter(element => element.checkVisibility()).map(element => element.value ?? element.textContent).join()`
@@ -75,13 +75,13 @@ func TestAMeetingsPageUpdatesItsMinutes(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.SlowBrowser(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	id := ana.Does(wish.CallMeeting{
+	id := ana.Does(decide.CallMeeting{
 		Title: "Assembly", Agenda: "Roof", Secretary: "Bo", Start: ana.Now().Add(-time.Hour).Format("2006-01-02 15:04"),
 	})
 	nodetest.AwaitSame(ana, others[0])
 	webtest.OpenTab(t, ctx, others[0]).Open("/meetings/" + id.String())
 	text := "The roof will be mended."
 	meeting, _ := ana.See().State.Meetings.Meetings.Get(id)
-	ana.Does(wish.EditText{Draft: meeting.Doc.String(), Text: text})
+	ana.Does(decide.EditText{Draft: meeting.Doc.String(), Text: text})
 	webtest.AwaitMainText(t, ctx, text)
 }

@@ -8,7 +8,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -17,7 +18,7 @@ func TestUnsentTextSurvivesUntilItIsSent(t *testing.T) {
 	ctx := webtest.SlowBrowser(t)
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	tab := webtest.OpenTab(t, ctx, ana)
-	listing := "/offers/" + ana.Does(wish.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
+	listing := "/offers/" + ana.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
 	for _, form := range []struct{ path, field, buttons string }{
 		{listing, "text", "Post comment"},
 		{"/offers/new", "title", "Cancel"},
@@ -44,7 +45,7 @@ func TestUnsentTextSurvivesUntilItIsSent(t *testing.T) {
 		want("")
 	}
 
-	tab.Open("/decisions/" + ana.Does(wish.OpenProposal{Title: "A bell"}).String())
+	tab.Open("/decisions/" + ana.Does(decide.OpenProposal{Title: "A bell"}).String())
 	webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS("[data-keeping]")),
 		chromedp.SendKeys(chromedp.CSS(`input[value=yes]`), " "))
 	tab.Open("/messages/" + ana.Whom("Bo"))

@@ -13,7 +13,7 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
 	"coop/node/live"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -40,7 +40,7 @@ const timeKeys = `(window.took = []), addEventListener('keydown', key => {
 func BenchmarkTargetKeystroke(b *testing.B) {
 	const records, characters = 3000, 20_000
 	h := nodetest.Found(b, nodetest.NewStreet(), "Ana")
-	draft := h.Does(wish.DraftProposal{Title: "Minutes", Text: "Begin\n"})
+	draft := h.Does(decide.DraftProposal{Title: "Minutes", Text: "Begin\n"})
 	writeInRecords(b, h, draft, records, characters)
 	ana := webtest.OpenEditor(b, webtest.Chromium(b), h, draft.String())
 	ana.AwaitTrue(browse.SelectInEditor(strings.Repeat("word ", 3), ""))

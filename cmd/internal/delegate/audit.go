@@ -9,8 +9,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/network"
-	"coop/node/desk"
 	"coop/node/outside"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // grace is how long another delegate's computer may be ahead of this one while both are online.
@@ -164,9 +165,9 @@ func (p *pass) report(a *audit) {
 	}
 	r.Votes = nil
 	r.Limit, _ = outside.Rescale(hub.Ledger.Limit(hub.People, p.hub.account), p.hub.scale, p.home.scale)
-	err := p.hub.node.Read(p.ctx, func(v *desk.View) {
+	err := p.hub.node.Read(p.ctx, func(v *view.View) {
 		for _, open := range v.OpenProposals() {
-			if v.AwaitsVote(*open) {
+			if decide.AwaitsVote(v, *open) {
 				r.Votes = latest(append(r.Votes, open.Title))
 			}
 		}

@@ -13,10 +13,11 @@ import (
 	"coop/crdt/rules/network"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
-	"coop/node/desk"
 	"coop/node/outside"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 // BenchmarkTargetArrival reports the time from signing a payment until it is confirmed in the payee's co-op, with two
@@ -35,8 +36,8 @@ func BenchmarkTargetArrival(b *testing.B) {
 	for b.Loop() {
 		payee := hill.person("Dan")
 		before := hundredths(hill.officer, payee)
-		valley.delegates[0].home.Does(wish.Pay{Who: hill.address("Dan"), Amount: "0.1"})
-		hill.officer.Await("the payment", func(*desk.View) bool { return hundredths(hill.officer, payee) > before })
+		valley.delegates[0].home.Does(payments.Pay{Who: hill.address("Dan"), Amount: "0.1"})
+		hill.officer.Await("the payment", func(*view.View) bool { return hundredths(hill.officer, payee) > before })
 		valley, hill = hill, valley
 	}
 	target.MeanTime(b, b.N, 2*time.Second)
@@ -64,7 +65,7 @@ func BenchmarkTargetStep(b *testing.B) {
 		make   func()
 	}{
 		{"idle", 0, func() {}},
-		{"payment", 1, func() { c.home.Does(wish.Pay{Who: payee, Amount: "0.01"}) }},
+		{"payment", 1, func() { c.home.Does(payments.Pay{Who: payee, Amount: "0.01"}) }},
 		{"listing", 1, func() { c.home.Does(offer("Soup", true)) }},
 		{"restart", 0, func() { c.restart() }},
 	} {
@@ -82,14 +83,14 @@ func BenchmarkTargetStep(b *testing.B) {
 	}
 }
 
-func isConfirmed(v *desk.View) bool { return v.State.Provisional() == 0 }
+func isConfirmed(v *view.View) bool { return v.State.Provisional() == 0 }
 
 // largeNetwork returns a delegate who is the teller on both sides, and an address. The other co-ops book by hand.
 func largeNetwork(b *testing.B) (c *delegateComputer, payee string) {
 	r := &ring{t: b, street: nodetest.NewStreet()}
 	r.teller = nodetest.FoundWith(b, r.street, start.FoundAs{Name: "Ring", As: "Valley", Template: "network"})
 	home := nodetest.FoundWith(b, r.street, start.FoundAs{Name: "Valley", As: "Dan", Bylaws: []string{"credit-limit/hour=99"}})
-	pass(wish.ProposeNetwork{Code: networkOf(b, r.teller).Code, Limit: "99", Delegates: []string{"Dan"}}, home)
+	pass(networks.ProposeNetwork{Code: networkOf(b, r.teller).Code, Limit: "99", Delegates: []string{"Dan"}}, home)
 	c = (&delegateComputer{home: home, hub: r.teller}).restart()
 	posters := []*house{home}
 	for i := range 19 {
@@ -115,7 +116,7 @@ func largeNetwork(b *testing.B) (c *delegateComputer, payee string) {
 	first := record.Marshal(ledger.TransferBody{To: link.Account, Unit: "hour", Amount: 1, For: record.ID(outside.At(xID, "00000"))})
 	finish := func(h *house) {
 		id, all := h.See().Me.ID, signed{}
-		h.Await("a batch", func(s *desk.View) bool {
+		h.Await("a batch", func(s *view.View) bool {
 			all = nil
 			for p := range s.State.Network.Open(s.State.Ledger, id) {
 				if p.To == id {

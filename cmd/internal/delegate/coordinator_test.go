@@ -11,16 +11,19 @@ import (
 	"coop/crdt/rules/network"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
 
 // makeSole makes a bank's only officer its only delegate, and returns her computer.
 func (r *ring) makeSole(b *bank) *delegateComputer {
-	b.pass(wish.ProposeNetwork{Delegates: []string{b.officer.Name}})
+	b.pass(networks.ProposeNetwork{Delegates: []string{b.officer.Name}})
 	c := (&delegateComputer{home: b.officer, hub: b.seat}).restart()
 	b.delegates = append(b.delegates, c)
 	r.settle()
@@ -29,10 +32,10 @@ func (r *ring) makeSole(b *bank) *delegateComputer {
 
 // finishByHand returns the code of the error with which a computer refuses a manual step, or "".
 func (c *delegateComputer) finishByHand(t *testing.T, payment record.ID, returns bool) string {
-	process := api.Process{ReadNetwork: func(ctx context.Context, _ string, _ record.ID, read func(*desk.View)) error {
+	process := api.Process{ReadNetwork: func(ctx context.Context, _ string, _ record.ID, read func(*view.View)) error {
 		return c.hub.Read(ctx, read)
 	}}
-	cmd := wish.FinishNetworkPayment{Payment: payment.String(), Return: returns}
+	cmd := networks.FinishNetworkPayment{Payment: payment.String(), Return: returns}
 	if _, err := api.Direct(api.New(c.home.Node, words.English, process)).Do(t.Context(), cmd); err != nil {
 		return api.AsError(err).Code
 	}
@@ -42,8 +45,8 @@ func (c *delegateComputer) finishByHand(t *testing.T, payment record.ID, returns
 func (r *ring) wantNotifications(code string, houses ...*house) {
 	r.t.Helper()
 	for _, h := range houses {
-		all := nodetest.Ask(h, func(v *desk.View) []desk.Notification { all, _ := v.Notifications(); return all })
-		if !slices.ContainsFunc(all, func(n desk.Notification) bool { return n.What.Code == code }) {
+		all := nodetest.Ask(h, func(v *view.View) []view.Notification { all, _ := service.Notifications(v); return all })
+		if !slices.ContainsFunc(all, func(n view.Notification) bool { return n.What.Code == code }) {
 			r.t.Errorf("%s lacks the notification %s", h.Name, code)
 		}
 	}
@@ -59,24 +62,24 @@ func TestSoleCoordinatorIsPaidAndRefunded(t *testing.T) {
 		t.Helper()
 		r.settle()
 		r.wantTask(task, dan, eve)
-		cmd := wish.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String(), Decline: decline}
+		cmd := networks.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String(), Decline: decline}
 		hill.officer.Refuses(cmd, "outside/not-approver")
 		dan.Does(cmd)
 		r.settle()
 	}
-	paid := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "2"})
+	paid := valley.officer.Does(payments.Pay{Who: hill.address("Olga"), Amount: "2"})
 	answer("task/network-request", false)
 	r.wantEnd(valley, paid, "")
 	r.wantNotifications("news/network-approved", eve)
 	r.wantNotifications("news/network", hill.officer)
 
-	lost := hill.officer.Does(wish.Pay{Who: valley.address("Nobody"), Amount: "1"})
+	lost := hill.officer.Does(payments.Pay{Who: valley.address("Nobody"), Amount: "1"})
 	r.settle()
 	r.wantNotifications("news/network-bounced", hill.officer)
 	answer("task/network-refund", false)
 	r.wantEnd(hill, lost, network.NoAddress)
 
-	doubted := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "3"})
+	doubted := valley.officer.Does(payments.Pay{Who: hill.address("Olga"), Amount: "3"})
 	answer("task/network-request", true)
 	r.wantEnd(valley, doubted, network.Closed)
 	r.wantNotifications("news/network-declined", hill.officer)
@@ -90,13 +93,13 @@ func TestApprovalAboveTheMaximumBalanceIsReported(t *testing.T) {
 	r := newRing(t, "Valley", "Hill")
 	valley, hill := r.banks[0], r.banks[1]
 	r.makeSole(hill)
-	hill.pass(wish.OpenProposal{Title: "Maximum balance", Effects: []string{"bylaw:max-balance/hour=3"}})
+	hill.pass(decide.OpenProposal{Title: "Maximum balance", Effects: []string{"bylaw:max-balance/hour=3"}})
 	dan := hill.delegates[0].home
 	approve := func(amount string) (paid record.ID, warning *api.Localized) {
 		t.Helper()
-		paid = valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: amount})
+		paid = valley.officer.Does(payments.Pay{Who: hill.address("Olga"), Amount: amount})
 		r.settle()
-		made, err := client(dan).Do(t.Context(), wish.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String()})
+		made, err := client(dan).Do(t.Context(), networks.AnswerNetworkRequest{Request: networkOf(t, dan).Requests[0].ID.String()})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -121,11 +124,11 @@ func TestPaymentIsNotBothReturnedAndCredited(t *testing.T) {
 	r := newRing(t, "Valley", "Hill")
 	valley, hill := r.banks[0], r.banks[1]
 	dan := valley.delegates[0]
-	passedOn := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "3"})
+	passedOn := valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "3"})
 	r.settle(hill.delegates...)
-	unsent := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "1"})
-	own := dan.home.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2"})
-	valley.pass(wish.ProposeNetwork{Limit: "0"})
+	unsent := valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "1"})
+	own := dan.home.Does(payments.Pay{Who: hill.address("Pia"), Amount: "2"})
+	valley.pass(networks.ProposeNetwork{Limit: "0"})
 	r.sleep(outside.LateAfter + day)
 	try := func(payment record.ID, returns bool, want string) {
 		t.Helper()
@@ -165,13 +168,13 @@ func TestEachPaymentEndsOnceWithASoleCoordinator(t *testing.T) {
 	var sent []payment
 	pay := func(from int) {
 		payee, n := []string{"Olga", "Olga", "Pia", "Nobody"}[dice.IntN(4)], 1+dice.Int64N(4)
-		id := r.banks[from].officer.Does(wish.Pay{Who: r.banks[1-from].address(payee), Amount: fmt.Sprint("0.", n)})
+		id := r.banks[from].officer.Does(payments.Pay{Who: r.banks[1-from].address(payee), Amount: fmt.Sprint("0.", n)})
 		sent = append(sent, payment{id, from, payee, 10 * n})
 	}
 	answers, manual := 0, map[string]int{}
 	answer := func(h *house, odds int) {
 		for _, request := range networkOf(t, h).Requests {
-			cmd := wish.AnswerNetworkRequest{Request: request.ID.String(), Decline: !request.Refund && dice.IntN(4) == 0}
+			cmd := networks.AnswerNetworkRequest{Request: request.ID.String(), Decline: !request.Refund && dice.IntN(4) == 0}
 			if dice.IntN(odds) == 0 {
 				h.Does(cmd)
 				answers++
@@ -187,7 +190,7 @@ func TestEachPaymentEndsOnceWithASoleCoordinator(t *testing.T) {
 			pay(1)
 		}
 		if round == leaves {
-			hill.pass(wish.ProposeNetwork{Limit: "0"})
+			hill.pass(networks.ProposeNetwork{Limit: "0"})
 			r.sleep(outside.LateAfter + day)
 		}
 		r.exchange()
@@ -234,14 +237,14 @@ func TestDelegateIsToldOfAChangedVote(t *testing.T) {
 	tier.Long(t)
 	r := newRing(t, "Valley", "Hill")
 	dan, eve := r.banks[1].delegates[0].hub, r.banks[1].delegates[1].hub
-	id := r.teller.Does(wish.OpenProposal{Title: "Summer fair"})
+	id := r.teller.Does(decide.OpenProposal{Title: "Summer fair"})
 	r.exchange()
 	dan.Votes(id, "yes")
 	r.exchange()
 	if got := ask(t, eve, api.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions; len(got) != 1 {
 		t.Errorf("before voting, Eve is told %v", got)
 	}
-	made, err := client(eve).Do(t.Context(), wish.Vote{Proposal: id.String(), Option: "no"})
+	made, err := client(eve).Do(t.Context(), decide.Vote{Proposal: id.String(), Option: "no"})
 	must(t, err)
 	if len(made.Warnings) != 1 || made.Warnings[0].Code != "caution/network-replaced" {
 		t.Errorf("after voting, Eve is told %v", made.Warnings)

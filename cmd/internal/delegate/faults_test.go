@@ -14,10 +14,16 @@ import (
 	"coop/crdt/rules/network"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -38,7 +44,7 @@ func TestEachPaymentEndsOnce(t *testing.T) {
 		for i, b := range r.banks {
 			for _, payee := range []string{[]string{"Pia", "Dan"}[dice.IntN(2)], "Nobody"} {
 				n := 1 + dice.Int64N(4)
-				id := b.officer.Does(wish.Pay{Who: r.banks[1-i].address(payee), Amount: fmt.Sprint("0.", n)})
+				id := b.officer.Does(payments.Pay{Who: r.banks[1-i].address(payee), Amount: fmt.Sprint("0.", n)})
 				sent = append(sent, payment{id, i, payee, 10 * n})
 			}
 		}
@@ -105,7 +111,7 @@ func TestEachPaymentEndsOnce(t *testing.T) {
 		if t.Log("lost races:", lost); lost[network.KindOnce] == 0 || lost[network.KindFinish] == 0 {
 			t.Error("some step was never signed twice")
 		}
-		for _, shown := range nodetest.Ask(h, func(v *desk.View) []desk.Trouble { all, _ := v.Troubles(); return all }) {
+		for _, shown := range nodetest.Ask(h, func(v *view.View) []computer.Trouble { all, _ := computer.Troubles(v); return all }) {
 			if shown.Harmless && shown.Reason.Code == network.Done {
 				t.Errorf("%s sees a lost race as a problem", h.Name)
 			}
@@ -136,8 +142,8 @@ func TestSecondDelegateReportsFalsePayments(t *testing.T) {
 		To: link.Account, Unit: "hour", Amount: 1,
 	})}}, 40)) // with their refunds, more entries than one pass audits
 	r.settle()
-	incoming := hill.officer.Does(wish.Pay{Who: valley.address("Olga"), Amount: "1"})
-	unsent := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "2"})
+	incoming := hill.officer.Does(payments.Pay{Who: valley.address("Olga"), Amount: "1"})
+	unsent := valley.officer.Does(payments.Pay{Who: hill.address("Olga"), Amount: "2"})
 	r.settle(valley.delegates...)
 	cheat.home.Does(act(network.KindFinish, network.FinishBody{Payment: unsent}))
 	want := []record.ID{
@@ -164,7 +170,7 @@ func TestSecondDelegateReportsFalsePayments(t *testing.T) {
 	r.wantBalance(valley, "Pia", 400) // nothing is repaired
 
 	club := nodetest.FoundWith(t, r.street, start.FoundAs{Name: "Club", As: "Eve"})
-	pass(wish.ProposeNetwork{Code: networkOf(t, valley.seat).Code, Limit: "5", Delegates: []string{"Eve"}}, club)
+	pass(networks.ProposeNetwork{Code: networkOf(t, valley.seat).Code, Limit: "5", Delegates: []string{"Eve"}}, club)
 	_, _, err := (&delegateComputer{home: club, hub: valley.delegates[1].hub}).restart().Step(t.Context())
 	nodetest.Refuse(t, err, "outside/other-home")
 }
@@ -173,8 +179,8 @@ func TestPaymentThatAVoteReturnedIsNotDelivered(t *testing.T) {
 	tier.Long(t)
 	r := newRing(t, "Valley", "Hill")
 	valley, hill := r.banks[0], r.banks[1]
-	stuck := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2"})
-	valley.pass(wish.OpenProposal{Title: "Return it", Changes: []wish.Change{{Kind: "adjust", Fields: wish.Values{
+	stuck := valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "2"})
+	valley.pass(decide.OpenProposal{Title: "Return it", Changes: []command.Change{{Kind: "adjust", Fields: command.Values{
 		"from": {"Ring"}, "to": {valley.officer.Name}, "amount": {"2"}, "for": {"Stuck"}, "payment": {stuck.String()},
 	}}}})
 	r.wantBalance(valley, "Olga", 0)
@@ -197,7 +203,7 @@ func TestCopyRenewedTwiceIsNoConflict(t *testing.T) {
 		time.Sleep(2 * time.Millisecond)
 	}
 	r.settle()
-	if all := ask(t, hill.seat, api.StatusRoute, api.StatusRequest{}).TasksOf(desk.TaskSettle); len(all) > 0 {
+	if all := ask(t, hill.seat, api.StatusRoute, api.StatusRequest{}).TasksOf(market.TaskSettle); len(all) > 0 {
 		t.Errorf("Hill is asked to choose between %v", all[0].Listing.Apart)
 	}
 }
@@ -207,9 +213,9 @@ func TestOfficerStandsInAndACoopLeaves(t *testing.T) {
 	r := newRing(t, "Valley", "Hill")
 	valley, hill := r.banks[0], r.banks[1]
 	dan := hill.delegates[0].home
-	hill.pass(wish.ProposeNetwork{Limit: "2", Delegates: []string{dan.Name}})
-	tooMuch := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "3"})
-	valley.officer.Does(wish.Pay{Who: hill.address("Dan"), Amount: "1"})
+	hill.pass(networks.ProposeNetwork{Limit: "2", Delegates: []string{dan.Name}})
+	tooMuch := valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "3"})
+	valley.officer.Does(payments.Pay{Who: hill.address("Dan"), Amount: "1"})
 	tooFine := valley.officer.Does(signed{{Kind: ledger.KindTransfer, Body: record.Marshal(ledger.TransferBody{
 		To: valley.link().Account, Unit: "hour", Amount: 5,
 		For: record.ID(outside.At(hill.link().Terms.ID, outside.Code(hill.person("Pia")))),
@@ -226,29 +232,29 @@ func TestOfficerStandsInAndACoopLeaves(t *testing.T) {
 	dan.Does(offer("Soup", true))
 	r.settle()
 	asker := valley.delegates[0].home
-	question := asker.Does(wish.AskNetwork{Listing: r.wantListings(valley, "Soup Hill")[0].ID.String(), Text: "Hot?"})
-	asker.Does(wish.PassOnQuestion{ID: question.String()})
+	question := asker.Does(networks.AskNetwork{Listing: r.wantListings(valley, "Soup Hill")[0].ID.String(), Text: "Hot?"})
+	asker.Does(networks.PassOnQuestion{ID: question.String()})
 	r.settle()
 	r.wantTask("task/network-asked", dan)
 
 	byHand := r.admit(r.teller, "Abacus")
 	r.settle()
-	dan.Does(wish.Pay{Who: "Abacus/00042", Amount: "1"})
+	dan.Does(payments.Pay{Who: "Abacus/00042", Amount: "1"})
 	r.settle()
 	r.spread(r.teller, []*house{byHand}, false)
 	r.wantTask("task/network-by-hand", byHand)
-	byHand.Does(wish.FinishNetworkPayment{Payment: networkOf(t, byHand).Payments[0].ID.String()})
-	byHand.Does(wish.Pay{Who: valley.address("Pia"), Amount: "1"})
-	hill.seat.Refuses(wish.Pay{Who: valley.address("Pia"), Amount: "1"}, "outside/automatic")
+	byHand.Does(networks.FinishNetworkPayment{Payment: networkOf(t, byHand).Payments[0].ID.String()})
+	byHand.Does(payments.Pay{Who: valley.address("Pia"), Amount: "1"})
+	hill.seat.Refuses(payments.Pay{Who: valley.address("Pia"), Amount: "1"}, "outside/automatic")
 	r.spread(r.teller, []*house{byHand}, false)
 
-	hill.pass(wish.ProposeNetwork{Limit: "0"})
-	tooLate := valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "1"})
+	hill.pass(networks.ProposeNetwork{Limit: "0"})
+	tooLate := valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "1"})
 	r.settle()
 	r.wantEnd(valley, tooLate, network.Closed)
 	r.wantBalance(valley, "Pia", 100)
 	r.checkMirrors()
-	hill.seat.Does(wish.Leave{Coop: "Ring"})
+	hill.seat.Does(people.Leave{Coop: "Ring"})
 }
 
 func FuzzAddress(f *testing.F) {

@@ -10,9 +10,10 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/networks"
+	"coop/node/view"
 )
 
 const copiesLast = 30 * 24 * time.Hour // unless they are renewed, which is due after a third of that
@@ -60,7 +61,7 @@ func (m *mirror) update(p *pass, from, to side) bool {
 		m.posted = map[record.ID]int{}
 		m.done[0] = listingsKey{hour: key[0].hour}
 	}
-	var all []wish.Unsigned
+	var all []command.Unsigned
 	posted := map[record.ID]bool{}
 	for id, v := range p.versions(from, to) {
 		records, post, behind := v.plan(to, from.State.Records)
@@ -70,7 +71,7 @@ func (m *mirror) update(p *pass, from, to side) bool {
 		} else if post != nil {
 			if ops, err := post.Draft().Create(); err == nil { // else no honest program wrote the original
 				body := document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
-				all = append(all, wish.Unsigned{Kind: document.KindCreate, Body: body})
+				all = append(all, command.Unsigned{Kind: document.KindCreate, Body: body})
 				posted[id] = true
 			}
 		}
@@ -110,7 +111,7 @@ func (p *pass) versions(from, to side) map[record.ID]version {
 		}
 	}
 	for id, l := range to.State.Listings.All() {
-		if to.node == p.hub.node && desk.OwnerOf(to.State, l) != to.Me.ID {
+		if to.node == p.hub.node && view.OwnerOf(to.State, l) != to.Me.ID {
 			continue
 		}
 		if c, ok := outside.ReadCopy(l); ok && !to.State.Erasures.Has(id) {
@@ -138,12 +139,12 @@ func (p *pass) original(from side, l *listing.Listing) (at outside.Address, id r
 	case isCopy:
 		id = record.DomainDerived.Hash(append(c.Version[:], c.Address[:]...)) // no other co-op can claim it
 		return c.Address, id, inHub && c.IsShown(s, from.Now.UnixMilli())
-	case !desk.IsShared(s, l, from.Now):
+	case !networks.IsShared(s, l, from.Now):
 		return at, id, false
 	case inHub: // a group with other software has posted it
 		at = outside.At(owner.ID, outside.Code(owner.ID))
 	default:
-		party, _ := desk.ListedFor(s, l)
+		party, _ := view.ListedFor(s, l)
 		payee, _ := s.People.Person(party)
 		at = outside.At(p.link.Terms.ID, outside.Code(payee.ID))
 	}
@@ -159,8 +160,8 @@ func sharedFields(l listing.Listing) listing.Listing {
 
 // plan returns the erasures and renewals that a version needs, and a copy to post or nil. asOf is the number of
 // records on the other side. It also reports whether it leaves the version to someone who had more.
-func (v version) plan(on side, asOf int) (all []wish.Unsigned, post *outside.Copy, behind bool) {
-	own := func(c outside.Copy) bool { return desk.OwnerOf(on.State, c.Listing) == on.Me.ID }
+func (v version) plan(on side, asOf int) (all []command.Unsigned, post *outside.Copy, behind bool) {
+	own := func(c outside.Copy) bool { return view.OwnerOf(on.State, c.Listing) == on.Me.ID }
 	var best outside.Copy
 	othersShow := false
 	for _, c := range v.copies {
@@ -188,13 +189,13 @@ func (v version) plan(on side, asOf int) (all []wish.Unsigned, post *outside.Cop
 	case shown && !v.outlasts(best):
 	case shown && best.Owner == on.State.People.OwnerOf(on.Device):
 		renew := document.Edit{Doc: best.ID, Ops: []document.Op{document.PutInt("expires", v.wanted.Expires)}}
-		all = append(all, wish.Unsigned{Kind: document.KindEdit, Body: renew.Encode()})
+		all = append(all, command.Unsigned{Kind: document.KindEdit, Body: renew.Encode()})
 	case !shown || time.UnixMilli(best.Expires).Sub(on.Now) < copiesLast/3: // its owner has had time to renew it
 		post = v.wanted
 	}
 	for _, c := range v.copies {
 		if c.ID != best.ID && own(c) {
-			all = append(all, wish.Unsigned{Kind: coop.KindErase, Body: record.Marshal(coop.EraseBody{Doc: c.ID})})
+			all = append(all, command.Unsigned{Kind: coop.KindErase, Body: record.Marshal(coop.EraseBody{Doc: c.ID})})
 		}
 	}
 	return all, post, behind

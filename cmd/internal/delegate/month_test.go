@@ -18,8 +18,15 @@ import (
 	"coop/internal/lab/machine"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/messages"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -39,25 +46,25 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	hill.officer.Does(offer("Unshared "+hill.mark, false))
 	r.settle()
 	seen := r.wantListings(valley, "Cake Moor", "Lesson Hill")
-	question := valley.officer.Does(wish.AskNetwork{Listing: seen[1].ID.String(), Text: "Call 555"})
+	question := valley.officer.Does(networks.AskNetwork{Listing: seen[1].ID.String(), Text: "Call 555"})
 	r.settle()
 	r.wantMessages(hill.officer)
 	r.wantTask("task/network-question", valley.homes()[1:]...)
-	valley.delegates[1].home.Does(wish.PassOnQuestion{ID: question.String()})
+	valley.delegates[1].home.Does(networks.PassOnQuestion{ID: question.String()})
 	r.settle()
 	r.sleep(day)
 
 	t.Log("payments, a slip and returns")
-	valley.officer.Does(wish.Pay{Who: seen[1].Address, Amount: "1", Note: "Note " + valley.mark})
-	valley.officer.Does(wish.Pay{Who: seen[0].Address, Amount: "0.25"})
-	valley.officer.Refuses(wish.Pay{Who: seen[1].Address, Amount: "0.25"}, "outside/decimals")
-	valley.officer.Refuses(wish.Pay{Who: seen[1].Address, Amount: "14"}, "outside/limit")
-	valley.officer.Refuses(wish.Pay{Who: "Hull/00000", Amount: "1"}, "outside/no-coop")
-	valley.officer.Refuses(wish.RequestDeal{Listing: seen[1].ID.String()}, "outside/copy")
-	lost := valley.officer.Does(wish.Pay{Who: "moor/ooooo", Amount: "3"})
-	slip := wish.Slip{Day: time.Now().Format(time.DateOnly), From: cake.For, Amount: "6", Note: moor.mark}
+	valley.officer.Does(payments.Pay{Who: seen[1].Address, Amount: "1", Note: "Note " + valley.mark})
+	valley.officer.Does(payments.Pay{Who: seen[0].Address, Amount: "0.25"})
+	valley.officer.Refuses(payments.Pay{Who: seen[1].Address, Amount: "0.25"}, "outside/decimals")
+	valley.officer.Refuses(payments.Pay{Who: seen[1].Address, Amount: "14"}, "outside/limit")
+	valley.officer.Refuses(payments.Pay{Who: "Hull/00000", Amount: "1"}, "outside/no-coop")
+	valley.officer.Refuses(market.RequestDeal{Listing: seen[1].ID.String()}, "outside/copy")
+	lost := valley.officer.Does(payments.Pay{Who: "moor/ooooo", Amount: "3"})
+	slip := payments.Slip{Day: time.Now().Format(time.DateOnly), From: cake.For, Amount: "6", Note: moor.mark}
 	for _, slip.To = range []string{hill.address("Dan"), valley.address("Pia")} { // beyond the offline limit together
-		sheet := wish.EnterSlips{Slips: []wish.Slip{slip}}
+		sheet := payments.EnterSlips{Slips: []payments.Slip{slip}}
 		if got := ask(t, moor.officer, api.SlipsPreviewRoute, sheet).Slips[0].To.Name; got != slip.To {
 			t.Errorf("the review names %q, want %q", got, slip.To)
 		}
@@ -65,7 +72,7 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	}
 	r.settle()
 	r.wantMessages(hill.officer, "Valley · Lesson\n\nCall 555")
-	if nodetest.Ask(hill.officer, func(v *desk.View) bool { return v.ReplyWarning(v.Correspondents()[0]) == nil }) {
+	if nodetest.Ask(hill.officer, func(v *view.View) bool { return networks.ReplyWarning(v, messages.Correspondents(v)[0]) == nil }) {
 		t.Error("nothing says that a reply would not reach Valley")
 	}
 	r.wantEnd(valley, lost, network.NoAddress)
@@ -77,21 +84,21 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	r.wantExchanges(hill, "7.0 2 2")
 
 	t.Log("a week without Hill's delegates")
-	late := valley.delegates[0].home.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2"})
+	late := valley.delegates[0].home.Does(payments.Pay{Who: hill.address("Pia"), Amount: "2"})
 	r.settle(hill.delegates...)
 	r.sleep(12 * day)
 	r.wantTask("task/network-late", valley.homes()...)
-	hill.seat.Refuses(wish.Leave{Coop: "Ring"}, "outside/unsettled")
+	hill.seat.Refuses(people.Leave{Coop: "Ring"}, "outside/unsettled")
 	r.settle()
 	r.wantEnd(valley, late, "")
 
 	t.Log("listings change while either delegate is away")
 	for i, title := range []string{"Guitar", "Lesson", "Piano"} {
-		hill.officer.Does(wish.EditListing{ID: lesson, Listing: wish.Listing{Title: &title}})
+		hill.officer.Does(market.EditListing{ID: lesson, Listing: market.Listing{Title: &title}})
 		r.settle(valley.delegates[i%2])
 		r.wantListings(valley, "Cake Moor", title+" Hill")
 	}
-	hill.officer.Does(wish.EditListing{ID: lesson, Shared: new(false)})
+	hill.officer.Does(market.EditListing{ID: lesson, Shared: new(false)})
 	r.settle()
 	if here, there := valley.officer.See().State.Listings.Len(), r.teller.See().State.Listings.Len(); here+there != 2 {
 		t.Errorf("Valley keeps %d copies and the network %d, want only the cake", here, there)
@@ -101,7 +108,7 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	r.sleep(12 * day)
 	r.chargeDues(hill)
 	r.sleep(8 * day)
-	hill.officer.Does(wish.Pay{Who: moor.address("Eve"), Amount: "1.5"})
+	hill.officer.Does(payments.Pay{Who: moor.address("Eve"), Amount: "1.5"})
 	r.settle()
 	r.wantListings(hill, "Cake Moor", "Piano Olga "+hill.mark, "Unshared "+hill.mark+" Olga "+hill.mark)
 	r.wantBalance(moor, "Eve", 150)
@@ -123,11 +130,11 @@ func (r *ring) wantExchanges(b *bank, want string) {
 
 func (r *ring) replaceDelegate(b *bank) {
 	old, next := b.delegates[1], r.admit(b.officer, "Fay "+b.mark)
-	b.pass(wish.OpenProposal{Title: "Fay", Effects: []string{"members:" + next.Name}})
-	b.pass(wish.ProposeNetwork{Delegates: []string{b.delegates[0].home.Name, next.Name}})
+	b.pass(decide.OpenProposal{Title: "Fay", Effects: []string{"members:" + next.Name}})
+	b.pass(networks.ProposeNetwork{Delegates: []string{b.delegates[0].home.Name, next.Name}})
 	r.wantTask("task/network-add", b.officer)
 	r.wantTask("task/network-remove", b.officer)
-	b.seat.Does(wish.RevokeDevice{Device: old.hub.Name})
+	b.seat.Does(computer.RevokeDevice{Device: old.hub.Name})
 	old.home.Close()
 	old.hub.Close()
 	b.delegates[1] = (&delegateComputer{home: next, hub: r.addDevice(b, "new")}).restart()
@@ -136,7 +143,7 @@ func (r *ring) replaceDelegate(b *bank) {
 
 // chargeDues has the network vote to charge a bank, which books the same at home.
 func (r *ring) chargeDues(b *bank) {
-	id := r.teller.Does(wish.OpenProposal{Title: "Dues", Effects: []string{"adjust:" + b.name + ",treasury,2 hour,dues"}})
+	id := r.teller.Does(decide.OpenProposal{Title: "Dues", Effects: []string{"adjust:" + b.name + ",treasury,2 hour,dues"}})
 	r.settle()
 	for _, voter := range r.banks[1:] {
 		r.wantTask("task/network-vote", voter.delegates[0].home)
@@ -144,7 +151,7 @@ func (r *ring) chargeDues(b *bank) {
 	}
 	r.settle()
 	r.wantTask("task/network-charged", b.homes()...)
-	b.pass(wish.OpenProposal{Title: "Dues", Effects: []string{"adjust:treasury,Ring,2 hour,dues"}})
+	b.pass(decide.OpenProposal{Title: "Dues", Effects: []string{"adjust:treasury,Ring,2 hour,dues"}})
 	r.checkMirrors() // at once, so that nobody books it twice
 }
 
@@ -155,7 +162,7 @@ func (r *ring) wantListings(b *bank, want ...string) []api.Listing {
 	for _, l := range all {
 		got = append(got, l.Title+" "+l.Party().Name)
 		if stored, _ := b.officer.See().State.Listings.Get(l.ID); l.Address != "" &&
-			desk.Publishable(b.officer.See().State, stored, b.officer.Now()) {
+			sales.Publishable(b.officer.See().State, stored, b.officer.Now()) {
 			r.t.Errorf("%s could reach the storefront", l.Title)
 		}
 	}
@@ -167,8 +174,8 @@ func (r *ring) wantListings(b *bank, want ...string) []api.Listing {
 
 func (r *ring) wantMessages(h *house, want ...string) {
 	r.t.Helper()
-	got := nodetest.Ask(h, func(v *desk.View) (texts []string) {
-		for _, m := range v.Messages(record.ID{}) {
+	got := nodetest.Ask(h, func(v *view.View) (texts []string) {
+		for _, m := range messages.Messages(v, record.ID{}) {
 			text, _ := v.Unseal(m.ID)
 			texts = append(texts, text)
 		}
@@ -248,9 +255,9 @@ func TestGiftToAnotherBankIsNoExchangeForItsPayer(t *testing.T) {
 	tier.Long(t)
 	r := newRing(t, "Valley", "Hill")
 	valley, hill := r.banks[0], r.banks[1]
-	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "1", Note: "A lesson"})
-	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "2", Note: "Gift: for her birthday"})
-	valley.officer.Does(wish.Pay{Who: hill.address("Pia"), Amount: "0.5", For: "gift", Note: "for the baby"})
+	valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "1", Note: "A lesson"})
+	valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "2", Note: "Gift: for her birthday"})
+	valley.officer.Does(payments.Pay{Who: hill.address("Pia"), Amount: "0.5", For: "gift", Note: "for the baby"})
 	r.settle()
 	r.wantBalance(hill, "Pia", 350)
 	r.wantExchanges(valley, "1.00 1 1")

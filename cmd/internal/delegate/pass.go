@@ -9,14 +9,15 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/network"
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/peers"
+	"coop/node/view"
 )
 
 // A side is a snapshot of one of the two nodes.
 type side struct {
-	*desk.View // only its State and plain fields may be used
+	*view.View // only its State and plain fields may be used
 	node       *node.Node
 	account    ledger.AccountKey // the outside account, or the co-op's in the network
 	scale      uint32
@@ -25,7 +26,7 @@ type side struct {
 
 // snapshot reads a node's side. It fails if the node is broken, or has not joined.
 func snapshot(ctx context.Context, n *node.Node) (s side, err error) {
-	err = n.Read(ctx, func(v *desk.View) { s = side{View: v, node: n, current: v.State != nil && v.Reachable()} })
+	err = n.Read(ctx, func(v *view.View) { s = side{View: v, node: n, current: v.State != nil && peers.Reachable(v)} })
 	switch {
 	case err != nil:
 	case s.Broken != nil:
@@ -74,7 +75,7 @@ func (c *Carrier) begin(ctx context.Context) (p *pass, err error) {
 func (p *pass) isDelegate() bool { return p.link.IsDelegate(p.home.State.People, p.home.Me) }
 
 // do executes a command. A refusal that another signer or a later pass resolves does not fail the pass.
-func (p *pass) do(on side, c wish.Upkeep) error {
+func (p *pass) do(on side, c command.Upkeep) error {
 	ids, err := on.node.Do(p.ctx, c)
 	p.signed += len(ids)
 	expected := []string{
@@ -86,12 +87,12 @@ func (p *pass) do(on side, c wish.Upkeep) error {
 	return err
 }
 
-func (p *pass) write(on side, all ...wish.Unsigned) error {
-	return p.do(on, func(*wish.Author) ([]wish.Unsigned, error) { return all, nil })
+func (p *pass) write(on side, all ...command.Unsigned) error {
+	return p.do(on, func(*command.Author) ([]command.Unsigned, error) { return all, nil })
 }
 
 func (p *pass) sign(on side, kind string, body any) error {
-	return p.write(on, wish.Unsigned{Kind: kind, Body: record.MarshalFields(body)})
+	return p.write(on, command.Unsigned{Kind: kind, Body: record.MarshalFields(body)})
 }
 
 // isTied reports whether the membership in the network is confirmed to belong to this co-op. If it belongs to none

@@ -8,15 +8,16 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/record"
 	"coop/crdt/rules/sealed"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
 	"coop/node/seal"
-	"coop/node/wish"
+	"coop/node/service/messages"
+	"coop/node/view"
 )
 
 // relayQuestions writes the last two of the messages that package outside describes.
 func (p *pass) relayQuestions(done map[record.ID]bool) {
-	approved := func(m *desk.Message) bool {
+	approved := func(m *messages.Message) bool {
 		question, _ := p.home.State.Sealed.Get(m.About)
 		return m.From == p.home.Me.ID && question.Header.About == outside.Topic
 	}
@@ -30,7 +31,7 @@ func (p *pass) relayQuestions(done map[record.ID]bool) {
 	}
 	// The delegates take turns, because two who are online would both deliver it.
 	turn := time.Duration(slices.Index(p.link.Terms.Delegates, p.home.Me.ID)) * grace
-	received := func(m *desk.Message) bool {
+	received := func(m *messages.Message) bool {
 		return m.To == p.hub.Me.ID && m.About != record.ID{} && p.hub.Now.Sub(m.Time).Abs() >= turn
 	}
 	for _, m := range p.unseal(p.hub, done, received) {
@@ -40,24 +41,24 @@ func (p *pass) relayQuestions(done map[record.ID]bool) {
 			done[m.ID] = true
 			continue
 		}
-		text = desk.NameOf(p.hub.State, m.From) + " · " + text
+		text = view.NameOf(p.hub.State, m.From) + " · " + text
 		done[m.ID] = p.send(p.home, owner, outside.Relayed(m.From, m.About), text)
 	}
 }
 
 type message struct {
-	desk.Message
+	messages.Message
 	text string
 }
 
 // unseal opens those of the user's recent messages that are wanted and not done.
-func (p *pass) unseal(on side, done map[record.ID]bool, wanted func(*desk.Message) bool) (all []message) {
+func (p *pass) unseal(on side, done map[record.ID]bool, wanted func(*messages.Message) bool) (all []message) {
 	if on.State.Sealed.Len() == 0 {
 		return nil
 	}
-	_ = on.node.Read(p.ctx, func(v *desk.View) { // the next pass reports a node that has stopped
+	_ = on.node.Read(p.ctx, func(v *view.View) { // the next pass reports a node that has stopped
 		from := map[record.ID]int{}
-		for _, m := range v.Messages(record.ID{}) {
+		for _, m := range messages.Messages(v, record.ID{}) {
 			if v.Now.Sub(m.Time).Abs() > outside.QuestionsLast || !wanted(m) {
 				continue
 			}
@@ -76,20 +77,21 @@ func (p *pass) unseal(on side, done map[record.ID]bool, wanted func(*desk.Messag
 // send writes a private message, unless there is one about the same ID or nobody could read it. It reports whether
 // that is settled.
 func (p *pass) send(on side, to, about record.ID, text string) bool {
-	err := p.do(on, func(a *wish.Author) ([]wish.Unsigned, error) {
+	err := p.do(on, func(a *command.Author) ([]command.Unsigned, error) {
 		for _, t := range a.State.Sealed.All() {
 			if t.Header.About == about {
 				return nil, nil
 			}
 		}
-		readers, err := a.MessageReaders(to, nil)
+		readers, err := messages.MessageReaders(a.View, to, nil)
 		if (err != nil && to != a.Me.ID) || len([]rune(text)) > sealed.MaxLen {
 			return nil, nil
 		}
 		body, err := seal.Text(a.Coop, a.Device, sealed.Address{
-			Purpose: sealed.Message, To: to, About: about, People: readers, Roles: a.MessageRoles(to, nil),
+			Purpose: sealed.Message, To: to, About: about, People: readers,
+			Roles: messages.MessageRoles(a.View, to, nil),
 		}, text)
-		return []wish.Unsigned{{Kind: document.KindCreate, Body: body}}, err
+		return []command.Unsigned{{Kind: document.KindCreate, Body: body}}, err
 	})
 	return err == nil
 }

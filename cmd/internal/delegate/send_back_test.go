@@ -6,7 +6,9 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/tier"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -14,13 +16,13 @@ func TestPaymentIsSentBackToItsPayerAndCountsOnlyWhatRemains(t *testing.T) {
 	tier.Long(t)
 	r := newRing(t, "Valley", "Hill")
 	valley, hill := r.banks[0], r.banks[1]
-	first := valley.officer.Does(wish.Pay{Who: hill.address("Olga"), Amount: "9"}).String()
+	first := valley.officer.Does(payments.Pay{Who: hill.address("Olga"), Amount: "9"}).String()
 	r.settle()
 	received := networkOf(t, hill.officer).Payments[0].ID.String()
 
-	hill.delegates[0].home.Refuses(wish.Reverse{Payment: received}, "outside/no-refund")
-	hill.officer.Refuses(wish.Reverse{Payment: received, Amount: "10"}, "outside/send-back-less")
-	hill.officer.Does(wish.Reverse{Payment: received, Amount: "5"})
+	hill.delegates[0].home.Refuses(payments.Reverse{Payment: received}, "outside/no-refund")
+	hill.officer.Refuses(payments.Reverse{Payment: received, Amount: "10"}, "outside/send-back-less")
+	hill.officer.Does(payments.Reverse{Payment: received, Amount: "5"})
 	r.settle()
 	r.wantBalance(valley, "Olga", -400)
 	r.wantBalance(hill, "Olga", 400)
@@ -32,10 +34,10 @@ func TestPaymentIsSentBackToItsPayerAndCountsOnlyWhatRemains(t *testing.T) {
 	if got := ask(t, r.teller, api.ReportRoute, api.ReportRequest{}).Circulation.Turnover; got != "4.000000" {
 		t.Errorf("the network reports a turnover of %s, want 4", got)
 	}
-	valley.officer.Refuses(wish.Reverse{Payment: networkOf(t, valley.officer).Payments[0].ID.String()}, "outside/sent-back")
+	valley.officer.Refuses(payments.Reverse{Payment: networkOf(t, valley.officer).Payments[0].ID.String()}, "outside/sent-back")
 
-	hill.officer.Does(wish.Reverse{Payment: received})
-	hill.officer.Refuses(wish.Reverse{Payment: received}, "outside/sent-back")
+	hill.officer.Does(payments.Reverse{Payment: received})
+	hill.officer.Refuses(payments.Reverse{Payment: received}, "outside/sent-back")
 	r.settle()
 	r.wantBalance(valley, "Olga", 0)
 	r.wantExchanges(valley, "0.00 0 0")
@@ -49,19 +51,19 @@ func TestRoundedMinutesDoNotKeepACoopInANetwork(t *testing.T) {
 	r := newRing(t, "Valley", "Hill", "Moor")
 	valley, moor := r.banks[0], r.banks[2]
 	for range 3 {
-		moor.officer.Does(wish.Pay{Who: valley.address("Pia"), Amount: "20 min"})
+		moor.officer.Does(payments.Pay{Who: valley.address("Pia"), Amount: "20 min"})
 	}
 	r.settle()
-	moor.seat.Refuses(wish.Leave{Coop: "Ring"}, "outside/unsettled")
-	valley.officer.Does(wish.Pay{Who: moor.address("Pia"), Amount: "1"})
+	moor.seat.Refuses(people.Leave{Coop: "Ring"}, "outside/unsettled")
+	valley.officer.Does(payments.Pay{Who: moor.address("Pia"), Amount: "1"})
 	r.settle()
 	if balance := networkOf(t, moor.officer).Balance; balance != "0.01" {
 		t.Fatalf("the balance is %s, want a remainder", balance)
 	}
-	if warning := moor.officer.See().LeavingWarning(); warning != nil {
+	if warning := networks.LeavingWarning(moor.officer.See()); warning != nil {
 		t.Errorf("leaving warns: %v", warning)
 	}
-	moor.seat.Does(wish.Leave{Coop: "Ring"})
+	moor.seat.Does(people.Leave{Coop: "Ring"})
 }
 
 func TestRemainderIsLessThanAnyoneCanPay(t *testing.T) {

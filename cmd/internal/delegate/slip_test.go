@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -16,10 +16,10 @@ func TestSlipCorrectsOnlyOneToTheSamePersonInAnotherBank(t *testing.T) {
 	r := newRing(t, "Valley", "Hill")
 	valley, hill := r.banks[0], r.banks[1]
 	slipDay := time.Now()
-	file := func(payee, hours string) wish.EnterSlips {
+	file := func(payee, hours string) payments.EnterSlips {
 		date := slipDay.Format(time.DateOnly)
 		table := fmt.Sprintf("date,from,to,amount\n%s,Pia %s,%s,%s\n", date, valley.mark, hill.address(payee), hours)
-		return wish.EnterSlips{Table: []byte(table)}
+		return payments.EnterSlips{Table: []byte(table)}
 	}
 	valley.officer.Does(file("Dan", "1"))
 	r.settle()

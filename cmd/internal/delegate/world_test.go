@@ -13,11 +13,15 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/network"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/filesync"
 	"coop/node/outside"
+	"coop/node/service"
+	"coop/node/service/market"
+	"coop/node/service/networks"
+	"coop/node/service/people"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -75,14 +79,14 @@ func newRing(t testing.TB, names ...string) *ring {
 		b.officer = nodetest.FoundWith(t, r.street, start.FoundAs{
 			Name: name, As: "Olga " + b.mark, Template: "time-bank", Units: []string{unit},
 		})
-		pass(wish.ProposeWithoutDevice{Names: []string{"Pia " + b.mark}, Helpers: []string{b.officer.Name}}, b.officer)
+		pass(people.ProposeWithoutDevice{Names: []string{"Pia " + b.mark}, Helpers: []string{b.officer.Name}}, b.officer)
 		for j, first := range []string{"Dan ", "Eve "} {
 			c := &delegateComputer{home: r.admit(b.officer, first+b.mark), hub: r.addDevice(b, fmt.Sprint(name, j))}
 			b.delegates = append(b.delegates, c.restart())
 		}
 		people := []string{b.delegates[0].home.Name, b.delegates[1].home.Name}
 		nodetest.Decide([]string{"members:" + strings.Join(people, ",")}, b.officer)
-		b.pass(wish.ProposeNetwork{Code: networkOf(t, b.seat).Code, Limit: "15", Delegates: people})
+		b.pass(networks.ProposeNetwork{Code: networkOf(t, b.seat).Code, Limit: "15", Delegates: people})
 		r.banks = append(r.banks, b)
 	}
 	nodetest.Decide([]string{"members:" + strings.Join(names[1:], ",")}, r.teller)
@@ -106,7 +110,7 @@ func (r *ring) addDevice(b *bank, name string) *house {
 }
 
 // pass has the voters support a proposal until it has passed.
-func pass(cmd wish.Command, voters ...*house) {
+func pass(cmd command.Command, voters ...*house) {
 	id := voters[0].Does(cmd)
 	for _, h := range voters {
 		if nodetest.AwaitSame(voters...); h.See().State.Proposals.Undecided.Has(id) {
@@ -116,7 +120,7 @@ func pass(cmd wish.Command, voters ...*house) {
 	nodetest.AwaitSame(voters...)
 }
 
-func (b *bank) pass(cmd wish.Command) { pass(cmd, b.homes()...) }
+func (b *bank) pass(cmd command.Command) { pass(cmd, b.homes()...) }
 
 func (b *bank) homes() []*house { return []*house{b.officer, b.delegates[0].home, b.delegates[1].home} }
 func (b *bank) hubs() []*house  { return []*house{b.seat, b.delegates[0].hub, b.delegates[1].hub} }
@@ -136,7 +140,7 @@ func networkOf(t testing.TB, h *house) api.NetworkResponse {
 
 // person returns the ID of someone in the bank, by their first name.
 func (b *bank) person(first string) record.ID {
-	m, _ := desk.FindMember(b.officer.See().State, first+" "+b.mark)
+	m, _ := view.FindMember(b.officer.See().State, first+" "+b.mark)
 	return m.ID
 }
 
@@ -264,22 +268,22 @@ func (r *ring) wantBalance(b *bank, first string, want int64) {
 func (r *ring) wantTask(code string, houses ...*house) {
 	r.t.Helper()
 	for _, h := range houses {
-		has := func(l desk.TaskList) bool {
-			return slices.ContainsFunc(l.Tasks, func(t desk.Task) bool { return t.What.Code == code })
+		has := func(l view.TaskList) bool {
+			return slices.ContainsFunc(l.Tasks, func(t view.Task) bool { return t.What.Code == code })
 		}
-		if !slices.ContainsFunc(nodetest.Ask(h, (*desk.View).Tasks), has) {
+		if !slices.ContainsFunc(nodetest.Ask(h, service.Tasks), has) {
 			r.t.Errorf("%s lacks the task %s", h.Name, code)
 		}
 	}
 }
 
 // signed is a command that signs whatever the rules allow, as a changed program would.
-type signed []wish.Unsigned
+type signed []command.Unsigned
 
-func (s signed) Records(*wish.Author) ([]wish.Unsigned, error) { return s, nil }
+func (s signed) Records(*command.Author) ([]command.Unsigned, error) { return s, nil }
 
 func act(kind string, body any) signed { return signed{{Kind: kind, Body: record.MarshalFields(body)}} }
 
-func offer(title string, shared bool) wish.AddListing {
-	return wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &title, Price: new("1 hour")}, Shared: &shared}
+func offer(title string, shared bool) market.AddListing {
+	return market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Price: new("1 hour")}, Shared: &shared}
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/fromhome/reach"
 )
 
@@ -31,7 +31,7 @@ func (n Network) chooseFromHome(ctx context.Context, to *node.Node) error {
 	choice := reach.Choice{Home: n.FromHome, FirstNodes: n.DHT}
 	if n.FromHome != nil {
 		choice.On = *n.FromHome
-	} else if err := to.Read(ctx, func(v *desk.View) { choice.On = v.FromHome().On }); err != nil {
+	} else if err := to.Read(ctx, func(v *view.View) { choice.On = v.FromHome().On }); err != nil {
 		return err
 	}
 	return to.SetFromHome(ctx, choice)

@@ -16,8 +16,8 @@ import (
 	"coop/crdt/reason"
 	"coop/internal/lab/machine"
 	"coop/node/keys"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -75,7 +75,7 @@ func found(t *testing.T, h *Host, name string) (dir string) {
 
 func pay(t *testing.T, c *api.Client) {
 	t.Helper()
-	_, err := c.Do(t.Context(), wish.Pay{Who: "treasury", Amount: "1"})
+	_, err := c.Do(t.Context(), payments.Pay{Who: "treasury", Amount: "1"})
 	must(t, err)
 }
 

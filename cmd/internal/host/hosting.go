@@ -12,8 +12,8 @@ import (
 	"coop/cmd/internal/hosting"
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/health"
+	"coop/node/view"
 	"coop/sync/p2p"
 )
 
@@ -137,7 +137,7 @@ func (i *Instance) keepComparingApp() {
 		case <-time.After(firstAppCheck):
 		}
 		address := ""
-		err := i.Node.Read(i.ctx, func(v *desk.View) {
+		err := i.Node.Read(i.ctx, func(v *view.View) {
 			if v.Me.Full() {
 				address = v.State.People.Bylaws.Text(member.AppAddress)
 			}

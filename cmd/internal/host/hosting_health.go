@@ -8,9 +8,9 @@ import (
 
 	"coop/cmd/internal/remind"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/health"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -32,7 +32,7 @@ func (i *Instance) watchHealth(ctx context.Context, reminders *remind.Service) {
 	var latest atomic.Pointer[health.Report]
 	latest.Store(new(health.Report))
 	i.Net.ServeHealth(func(from replica.SessionID, _ []byte) ([]byte, error) {
-		asker := func(v *desk.View) (member.Device, error) { return authorizedPeer(v, from) }
+		asker := func(v *view.View) (member.Device, error) { return authorizedPeer(v, from) }
 		if _, err := readJoined(ctx, i.Node, asker); err != nil {
 			return nil, err
 		}

@@ -12,9 +12,9 @@ import (
 	"coop/crdt/record"
 	"coop/node"
 	"coop/node/customer"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/successor"
+	"coop/node/view"
 	"coop/sync/p2p"
 	"coop/ui/api"
 	"coop/ui/web"
@@ -195,7 +195,7 @@ func (i *Instance) Maintain(report func(canSign bool)) {
 		canSign := false
 		person := ""
 		coop := ""
-		err := i.Node.Read(i.ctx, func(v *desk.View) {
+		err := i.Node.Read(i.ctx, func(v *view.View) {
 			if canSign = v.Broken == nil && v.Joined && v.Me.ID != (record.ID{}); canSign {
 				person, coop = v.Me.Name, v.State.People.Name
 			}

@@ -12,8 +12,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/network"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/networks"
+	"coop/node/view"
 )
 
 // A delegate's computer has the data folders of a co-op and of its network side by side, and one process runs both.
@@ -25,10 +26,11 @@ var groupNodes sync.Map
 func hubDirs(ctx context.Context, n *node.Node, dir string) (dirs []string, err error) {
 	var link network.Link
 	linked, works := false, false
-	err = n.Read(ctx, func(v *desk.View) {
+	err = n.Read(ctx, func(v *view.View) {
 		if v.State != nil {
 			link, linked = v.State.Network.Link()
-			works = v.OverseesNetwork() || slices.Contains(link.Former, v.Me.ID) // who still has copies to erase
+			// who still has copies to erase
+			works = networks.OverseesNetwork(v) || slices.Contains(link.Former, v.Me.ID)
 		}
 	})
 	switch {
@@ -174,11 +176,11 @@ func (s *hubStarter) start(dir string) (*node.Node, error) {
 
 // followSeat keeps the co-op's node informed of its place in the network, until ctx ends or the hub stops.
 func (s *hubStarter) followSeat(ctx context.Context, hub *node.Node) {
-	defer func() { _ = s.home.SetSeat(s.ctx, desk.Seat{}) }() // it fails only if the co-op's node stops too
+	defer func() { _ = s.home.SetSeat(s.ctx, view.Seat{}) }() // it fails only if the co-op's node stops too
 	changed, err := hub.Follow(ctx)
 	for err == nil {
-		var seat desk.Seat
-		if err = hub.Read(ctx, func(v *desk.View) { seat = seatIn(v) }); err != nil {
+		var seat view.Seat
+		if err = hub.Read(ctx, func(v *view.View) { seat = seatIn(v) }); err != nil {
 			return
 		}
 		if seat.Waits {
@@ -197,14 +199,14 @@ func (s *hubStarter) followSeat(ctx context.Context, hub *node.Node) {
 // seatPause keeps a busy network from costing its co-op's node much work.
 const seatPause = 250 * time.Millisecond
 
-func seatIn(hub *desk.View) desk.Seat {
+func seatIn(hub *view.View) view.Seat {
 	switch {
 	case !hub.Known:
-		return desk.Seat{Waits: true}
+		return view.Seat{Waits: true}
 	case hub.State == nil || !hub.State.People.IsNetwork():
-		return desk.Seat{}
+		return view.Seat{}
 	}
-	return desk.Seat{
+	return view.Seat{
 		Network: hub.State.People.Name, ID: hub.Me.ID, IsMember: hub.Me.Full(), Applicants: len(hub.PendingJoins()),
 	}
 }

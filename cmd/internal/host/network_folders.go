@@ -9,9 +9,9 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
+	"coop/node/view"
 )
 
 // namedDirs returns the folders beside dir whose co-op has a name.
@@ -55,10 +55,10 @@ func (h *Host) useNode(ctx context.Context, dir string, unlock Unlocker, use fun
 // networkReader returns [api.Process.ReadNetwork] for an open folder.
 func (h *Host) networkReader(
 	f folder, unlock Unlocker,
-) func(context.Context, string, record.ID, func(*desk.View)) error {
-	return func(ctx context.Context, name string, seat record.ID, read func(*desk.View)) error {
+) func(context.Context, string, record.ID, func(*view.View)) error {
+	return func(ctx context.Context, name string, seat record.ID, read func(*view.View)) error {
 		readIfSame := func(hub *node.Node) error {
-			return hub.Read(ctx, func(v *desk.View) {
+			return hub.Read(ctx, func(v *view.View) {
 				if v.State != nil && v.State.People.IsNetwork() && v.State.People.Members.Has(seat) {
 					read(v)
 				}

@@ -5,8 +5,10 @@ import (
 	"time"
 
 	"coop/internal/lab/tier"
+	"coop/node/service/decide"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -44,9 +46,9 @@ func TestDelegatesCoopStartsAndStopsItsNetwork(t *testing.T) {
 			t.Error("the network outlives the co-op")
 		}
 	}()
-	made, err := i.Client().Do(t.Context(), wish.ProposeNetwork{Code: code, Limit: "5", Delegates: []string{"Ana"}})
+	made, err := i.Client().Do(t.Context(), networks.ProposeNetwork{Code: code, Limit: "5", Delegates: []string{"Ana"}})
 	must(t, err)
-	_, err = i.Client().Do(t.Context(), wish.Vote{Proposal: made.ID.String(), Option: "yes"})
+	_, err = i.Client().Do(t.Context(), decide.Vote{Proposal: made.ID.String(), Option: "yes"})
 	must(t, err)
 	awaitNetwork(t, i.Client(), func(a api.NetworkResponse) bool { return a.Address != "" })
 }
@@ -62,7 +64,7 @@ func TestSampleNetworkPaysAndReturns(t *testing.T) {
 		t.Fatalf("the other bank shares %v: %v", shared.Listings, err)
 	}
 	for _, to := range []string{shared.Listings[0].Address, "Hill/00000"} {
-		_, err = alex.Do(t.Context(), wish.Pay{Who: to, Amount: "1"})
+		_, err = alex.Do(t.Context(), payments.Pay{Who: to, Amount: "1"})
 		must(t, err)
 	}
 	awaitNetwork(t, alex, func(a api.NetworkResponse) bool {

@@ -8,15 +8,15 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/store"
 	"coop/node/store/format0"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web"
 )
 
-// This program does no new business for a co-op on rules before [desk.WorkingRules], and the previous release does.
+// This program does no new business for a co-op on rules before [view.WorkingRules], and the previous release does.
 // The user therefore learns that before the program first changes such a folder. A command says it and goes on.
 // The app waits for an answer, because it would also replace the older program.
 
@@ -47,7 +47,7 @@ func mustUpgrade(ctx context.Context, dir string) (bool, error) {
 		ctx, cancel := context.WithTimeout(ctx, maxBuildWait)
 		defer cancel()
 		status, err := api.Call(ctx, api.Dial(keys.Socket(dir)), api.StatusRoute, api.StatusRequest{})
-		return status.Me != nil && status.Rules < desk.WorkingRules, err
+		return status.Me != nil && status.Rules < view.WorkingRules, err
 	}
 	s, err := store.OpenFixed(keys.StoreDir(dir), errOnlyLooking)
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 
 	"coop/cmd/internal/desktop"
 	"coop/node/keys"
+	"coop/node/service/decide"
 	"coop/node/start"
-	"coop/node/wish"
 )
 
 // foundEarlier leaves a data folder as an earlier release would.
@@ -93,14 +93,14 @@ func TestWorkingRulesNeedNoNotice(t *testing.T) {
 	c, done, err := h.Connect(t.Context(), upgraded, nil)
 	must(t, err)
 	for range 5 { // so that the upgrade is not among the first records
-		made, err := c.Do(t.Context(), wish.OpenProposal{Title: "Upgrade", Effects: []string{"rules:8"}})
+		made, err := c.Do(t.Context(), decide.OpenProposal{Title: "Upgrade", Effects: []string{"rules:8"}})
 		must(t, err)
-		_, err = c.Do(t.Context(), wish.WithdrawProposal{Proposal: made.ID.String()})
+		_, err = c.Do(t.Context(), decide.WithdrawProposal{Proposal: made.ID.String()})
 		must(t, err)
 	}
-	made, err := c.Do(t.Context(), wish.OpenProposal{Title: "Upgrade", Effects: []string{"rules:8"}})
+	made, err := c.Do(t.Context(), decide.OpenProposal{Title: "Upgrade", Effects: []string{"rules:8"}})
 	must(t, err)
-	_, err = c.Do(t.Context(), wish.Vote{Proposal: made.ID.String(), Option: "yes"})
+	_, err = c.Do(t.Context(), decide.Vote{Proposal: made.ID.String(), Option: "yes"})
 	must(t, err)
 	done()
 	must(t, os.Remove(filepath.Join(upgraded, "rules-checked")))

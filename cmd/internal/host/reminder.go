@@ -15,10 +15,12 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node"
 	"coop/node/customer"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/push"
 	"coop/node/reminder"
+	"coop/node/service"
+	"coop/node/service/computer"
+	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -75,20 +77,20 @@ func (i *Instance) applyReminderRequest() {
 }
 
 func (i *Instance) ownReminders(ctx context.Context, l *words.Language) (remind.List, error) {
-	return readJoined(ctx, i.Node, func(v *desk.View) (remind.List, error) { return listReminders(v, l), nil })
+	return readJoined(ctx, i.Node, func(v *view.View) (remind.List, error) { return listReminders(v, l), nil })
 }
 
-func listReminders(v *desk.View, l *words.Language) remind.List {
+func listReminders(v *view.View, l *words.Language) remind.List {
 	items := api.NewPresenter(v, words.Speaker{Language: l}).ReminderItems()
 	people := v.State.People
 	return remind.List{Coop: people.Name, Member: v.Me.Name, Items: items, App: people.Bylaws.Text(member.AppAddress)}
 }
 
 // readJoined returns what read makes of a node's view. It fails unless the node is in its co-op.
-func readJoined[T any](ctx context.Context, n *node.Node, read func(*desk.View) (T, error)) (none T, _ error) {
+func readJoined[T any](ctx context.Context, n *node.Node, read func(*view.View) (T, error)) (none T, _ error) {
 	var out T
 	var failed error
-	if err := n.Read(ctx, func(v *desk.View) {
+	if err := n.Read(ctx, func(v *view.View) {
 		failed = v.NotIn
 		if v.State != nil && v.Joined {
 			out, failed = read(v)
@@ -108,11 +110,11 @@ type hostedCoop struct {
 
 // checkAppointed fails unless the members have made this node their always-on node, and its records are current. With
 // a full disk, for example, it would remind people of what they have done long ago.
-func (c hostedCoop) checkAppointed(v *desk.View) error {
+func (c hostedCoop) checkAppointed(v *view.View) error {
 	if people := v.State.People; !people.IsArchive(v.Device) || people.Bylaws.Text(member.HostName) != c.name {
 		return errors.New("this is not the co-op's always-on node")
 	}
-	if current, ok := v.AlwaysOn(); ok && current.ID != v.Me.ID {
+	if current, ok := computer.AlwaysOn(v); ok && current.ID != v.Me.ID {
 		return errors.New("another machine has taken over the name")
 	}
 	if v.Broken != nil {
@@ -123,13 +125,13 @@ func (c hostedCoop) checkAppointed(v *desk.View) error {
 
 // deviceOf returns the authorized device at the other end of a session, if this node may serve its reminders.
 func (c hostedCoop) deviceOf(ctx context.Context, session replica.SessionID) (member.Device, error) {
-	return readJoined(ctx, c.node, func(v *desk.View) (member.Device, error) {
+	return readJoined(ctx, c.node, func(v *view.View) (member.Device, error) {
 		device, err := authorizedPeer(v, session)
 		return device, cmp.Or(err, c.checkAppointed(v))
 	})
 }
 
-func authorizedPeer(v *desk.View, session replica.SessionID) (member.Device, error) {
+func authorizedPeer(v *view.View, session replica.SessionID) (member.Device, error) {
 	for _, p := range v.Peers {
 		if p.Session == session && v.State.People.Stands(p.Device) {
 			device, _ := v.State.People.Devices.Get(p.Device)
@@ -140,7 +142,7 @@ func authorizedPeer(v *desk.View, session replica.SessionID) (member.Device, err
 }
 
 func (c hostedCoop) Devices(ctx context.Context, id record.ID) ([]record.Key, error) {
-	return readJoined(ctx, c.node, func(v *desk.View) ([]record.Key, error) {
+	return readJoined(ctx, c.node, func(v *view.View) ([]record.Key, error) {
 		m, _ := v.State.People.Members.Get(id)
 		removed := func(device record.Key) bool { return !v.State.People.Stands(device) }
 		return slices.DeleteFunc(slices.Clone(m.Devices), removed), c.checkAppointed(v)
@@ -150,8 +152,8 @@ func (c hostedCoop) Devices(ctx context.Context, id record.ID) ([]record.Key, er
 func (c hostedCoop) List(
 	ctx context.Context, device record.Key, ignored []record.ID, l *words.Language,
 ) (remind.List, error) {
-	return readJoined(ctx, c.node, func(v *desk.View) (remind.List, error) {
-		theirs := v.OfDevice(device, ignored)
+	return readJoined(ctx, c.node, func(v *view.View) (remind.List, error) {
+		theirs := service.OfDevice(v, device, ignored)
 		theirs.Requests = c.mailbox.Waiting(theirs.Me.Devices)
 		return listReminders(theirs, l), c.checkAppointed(v)
 	})

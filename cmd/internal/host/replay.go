@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // Applying a history makes much garbage, so a start without a cache trades some memory for fewer collections. A short
@@ -30,7 +30,7 @@ func openNode(cfg node.Config) (*node.Node, error) {
 	defer debug.SetGCPercent(debug.SetGCPercent(replayGCPercent))
 	n, err := node.Open(cfg)
 	if err == nil { // the first read waits for the records, and later ones report any failure
-		_ = n.Read(context.Background(), func(*desk.View) {})
+		_ = n.Read(context.Background(), func(*view.View) {})
 	}
 	return n, err
 }

@@ -6,8 +6,8 @@ import (
 
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/view"
 )
 
 // This file gives the tour in the pages what it needs of a sample: two windows, and the plug of the second.
@@ -35,9 +35,9 @@ func (c sampleComputer) WasPlayed(ctx context.Context) bool { return c.sample.to
 func (s *runningSample) tourWasPlayed(ctx context.Context) (played bool) {
 	tour := s.coop.story.Tour
 	for _, p := range s.coop.people[:len(s.windows)] {
-		_ = p.node.Read(ctx, func(v *desk.View) { // a node that has stopped shows nothing
-			poll, _ := desk.FindProposal(v.State, tour.Poll)
-			request, _ := desk.FindPayment(v.State, tour.Request)
+		_ = p.node.Read(ctx, func(v *view.View) { // a node that has stopped shows nothing
+			poll, _ := view.FindProposal(v.State, tour.Poll)
+			request, _ := view.FindPayment(v.State, tour.Request)
 			played = played || poll.Status != proposal.StatusOpen || request.Status != ledger.StatusPending
 		})
 	}
@@ -99,7 +99,7 @@ func (c *sampleCoop) awaitSameRecords(ctx context.Context) {
 		frontiers := map[[32]byte]bool{}
 		connected := true
 		for _, p := range c.people {
-			err := p.node.Read(ctx, func(v *desk.View) {
+			err := p.node.Read(ctx, func(v *view.View) {
 				frontiers[v.State.Frontier] = true
 				for _, peer := range v.Peers {
 					connected = connected && peer.Live

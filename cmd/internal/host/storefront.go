@@ -11,7 +11,7 @@ import (
 	"coop/cmd/internal/hosting"
 	"coop/node"
 	"coop/node/customer"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/storefront"
 	"coop/ui/words"
@@ -92,7 +92,7 @@ func (s *publicSite) refresh(ctx context.Context) error {
 func (s *publicSite) read(ctx context.Context) (api.PublicSiteResponse, bool, error) {
 	var content api.PublicSiteResponse
 	var failed error
-	err := s.node.Read(ctx, func(v *desk.View) {
+	err := s.node.Read(ctx, func(v *view.View) {
 		if v.State == nil {
 			return
 		}
@@ -139,7 +139,7 @@ func (s *publicSite) readReceipts(r *http.Request, key string) (parts []customer
 		parts = s.mailbox.Receipts(key)
 	}
 	if parts != nil {
-		shown, _ = readJoined(r.Context(), s.node, func(v *desk.View) (all []api.PublicReceipt, _ error) {
+		shown, _ = readJoined(r.Context(), s.node, func(v *view.View) (all []api.PublicReceipt, _ error) {
 			for _, part := range parts {
 				all = append(all, api.NewPresenter(v, words.Speaker{Language: words.English}).Receipt(part))
 			}

@@ -8,9 +8,10 @@ import (
 	"coop/cmd/internal/remind"
 	"coop/crdt/record"
 	"coop/node/customer"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/mail"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/storefront"
@@ -27,14 +28,14 @@ func (i *Instance) serveRequests() {
 		i.host.Log.Warn("some customers' requests were skipped", "error", err)
 	}
 	i.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		_ = i.Node.Read(i.ctx, func(v *desk.View) { // it is not current if the node has stopped
+		_ = i.Node.Read(i.ctx, func(v *view.View) { // it is not current if the node has stopped
 			l, current = api.NewPresenter(v, words.Speaker{Language: words.English}).UpdateLetter(u)
 		})
 		return l, current
 	})
 	i.mailbox.FindSellersWith(func(seller record.ID) []record.Key {
-		devices, _ := readJoined(i.ctx, i.Node, func(v *desk.View) ([]record.Key, error) {
-			return v.SellersDevices(seller), nil
+		devices, _ := readJoined(i.ctx, i.Node, func(v *view.View) ([]record.Key, error) {
+			return sales.SellersDevices(v, seller), nil
 		})
 		return devices // none if the node has stopped
 	})
@@ -57,12 +58,12 @@ func (i *Instance) serveRequests() {
 
 // takeRequest stores an order from the public form.
 func (i *Instance) takeRequest(ctx context.Context, r storefront.Request) error {
-	who := desk.Customer{Name: r.Name, Contact: r.Contact, Note: r.Note}
-	sealed, err := readJoined(ctx, i.Node, func(v *desk.View) ([]customer.Envelope, error) {
+	who := view.Customer{Name: r.Name, Contact: r.Contact, Note: r.Note}
+	sealed, err := readJoined(ctx, i.Node, func(v *view.View) ([]customer.Envelope, error) {
 		if err := (hostedCoop{name: i.hosting.Name}).checkAppointed(v); err != nil {
 			return nil, err // no seller would ever fetch it
 		}
-		return customer.Seal(v, desk.Request{Items: r.Items, Customer: who, Language: r.Language, Receipt: r.Receipt})
+		return customer.Seal(v, view.Request{Items: r.Items, Customer: who, Language: r.Language, Receipt: r.Receipt})
 	})
 	if err != nil {
 		return err
@@ -75,7 +76,7 @@ func (i *Instance) emailCustomer(l customer.Letter) bool {
 	ctx, cancel := context.WithTimeout(i.ctx, letterTimeout)
 	defer cancel()
 	account, unreadable := remind.Folder(keys.RemindersDir(i.dataDir.Dir())).Account()
-	shop, err := readJoined(ctx, i.Node, func(v *desk.View) (string, error) {
+	shop, err := readJoined(ctx, i.Node, func(v *view.View) (string, error) {
 		front, _ := v.State.Sales.Storefront()
 		return cmp.Or(front.Details.Name, v.State.People.Name), nil
 	})

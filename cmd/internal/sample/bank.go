@@ -5,8 +5,12 @@ import (
 	"time"
 
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // A bankAccount is a co-op's only bank account. Alex enters what its statements say, and Carmen confirms that.
@@ -17,7 +21,7 @@ type bankAccount struct {
 
 // openBankAccount adds a bank account. Its IBAN is a well-known example.
 func (c *Coop) openBankAccount() *bankAccount {
-	c.decide(alex, wish.ProposeBankAccount{
+	c.decide(alex, banking.ProposeBankAccount{
 		Name: c.text("Current account", "Girokonto", "Cuenta corriente"), IBAN: "DE89 3704 0044 0532 0130 00",
 	})
 	return &bankAccount{Coop: c}
@@ -38,8 +42,8 @@ func (c *Coop) balanceOf(name string) int64 {
 		return 0
 	}
 	s := c.state.State()
-	id, err := desk.FindAccount(s, name)
-	if owner, ok := desk.FindOwner(s, name, ledger.OwnerSupplier); ok {
+	id, err := view.FindAccount(s, name)
+	if owner, ok := view.FindOwner(s, name, ledger.OwnerSupplier); ok {
 		id, err = owner.ID, nil
 	}
 	c.err = err
@@ -47,28 +51,30 @@ func (c *Coop) balanceOf(name string) int64 {
 }
 
 // transfer enters money that came from someone or, if cents is negative, that went to them.
-func (b *bankAccount) transfer(other string, cents int64) { b.enter(other, cents, wish.EntryPurpose{}) }
+func (b *bankAccount) transfer(other string, cents int64) {
+	b.enter(other, cents, banking.EntryPurpose{})
+}
 
 // book is like transfer for the treasury's own income and spending.
 func (b *bankAccount) book(category, description string, cents int64) {
-	purpose := wish.EntryPurpose{Categories: &[]string{category}}
+	purpose := banking.EntryPurpose{Categories: &[]string{category}}
 	purpose.Description = &description
 	b.enter("treasury", cents, purpose)
 }
 
-func (b *bankAccount) enter(other string, cents int64, purpose wish.EntryPurpose) {
+func (b *bankAccount) enter(other string, cents int64, purpose banking.EntryPurpose) {
 	if cents == 0 {
 		return
 	}
 	b.cents += cents
-	b.do(alex, wish.EnterBankLine{
+	b.do(alex, banking.EnterBankLine{
 		Other: other, Amount: euros(max(cents, -cents)), Out: cents < 0, EntryPurpose: purpose,
 	})
 }
 
 // reconcile states the balance at the end of yesterday, so it must precede today's entries.
 func (b *bankAccount) reconcile() {
-	b.do(alex, wish.StateBankBalance{Balance: euros(b.cents), Day: b.inDays(-1)})
+	b.do(alex, banking.StateBankBalance{Balance: euros(b.cents), Day: b.inDays(-1)})
 }
 
 // confirmEntries gives the second signature to all that waits for it.
@@ -76,9 +82,9 @@ func (b *bankAccount) confirmEntries() {
 	if b.err != nil {
 		return
 	}
-	var cmd wish.ConfirmBankEntries
+	var cmd banking.ConfirmBankEntries
 	v, _ := b.view(carmen)
-	for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
+	for s := range accounts.BankSignatures(v, accounts.BankAccounts(v.State)[0].Account) {
 		cmd.Entries = append(cmd.Entries, s.ID.String())
 	}
 	if cmd.Entries != nil {
@@ -88,17 +94,17 @@ func (b *bankAccount) confirmEntries() {
 
 // payRent enters the landlord's invoice for the month, and pays it.
 func (b *bankAccount) payRent(landlord string, cents int64) {
-	_, known := desk.FindOwner(b.state.State(), landlord, ledger.OwnerSupplier)
-	invoice := b.do(alex, wish.BookInvoice{
+	_, known := view.FindOwner(b.state.State(), landlord, ledger.OwnerSupplier)
+	invoice := b.do(alex, orders.BookInvoice{
 		Party: landlord, New: !known, Total: euros(cents), Number: new(b.now.Format("0601")), Category: new("rent"),
 	})
-	b.do(carmen, wish.ApproveCosts{Costs: []string{invoice}})
+	b.do(carmen, orders.ApproveCosts{Costs: []string{invoice}})
 	b.transfer(landlord, -cents)
 }
 
 // payClaimsAndWages transfers what the co-op owes its people.
 func (b *bankAccount) payClaimsAndWages() {
-	for _, debt := range desk.AllUnpaid(b.state.State()) {
+	for _, debt := range debts.AllUnpaid(b.state.State()) {
 		if debt.Kind == "claim" || debt.Kind == "wage" {
 			b.transfer(debt.Party.String(), -max(debt.Left, -debt.Left))
 		}
@@ -107,20 +113,20 @@ func (b *bankAccount) payClaimsAndWages() {
 
 // enterSmallInvoice enters an invoice that is within Alex's allowance, and so is booked before anyone reviews it.
 func (c *Coop) enterSmallInvoice(supplier, total, category string) {
-	c.do(alex, wish.BookInvoice{Party: supplier, New: true, Total: total, Number: new("114"), Category: &category})
+	c.do(alex, orders.BookInvoice{Party: supplier, New: true, Total: total, Number: new("114"), Category: &category})
 }
 
 // bookBetween moves an amount from one category to another, with two signatures.
 func (c *Coop) bookBetween(from, to, amount, description string) {
-	cmd := wish.AddBookEntry{From: from, To: to, Amount: amount}
+	cmd := banking.AddBookEntry{From: from, To: to, Amount: amount}
 	cmd.Description = &description
-	c.do(carmen, wish.ReviewBookEntry{ID: c.do(alex, cmd)})
+	c.do(carmen, banking.ReviewBookEntry{ID: c.do(alex, cmd)})
 }
 
 // claimExpense has someone claim an expense, which others approve.
 func (c *Coop) claimExpense(name, amount, category, note string, approvers ...string) {
-	claim := c.do(name, wish.ClaimExpense{Amount: amount, Note: note, Categories: []string{category}})
+	claim := c.do(name, payments.ClaimExpense{Amount: amount, Note: note, Categories: []string{category}})
 	for _, approver := range approvers {
-		c.do(approver, wish.ApproveExpense{Expense: claim})
+		c.do(approver, payments.ApproveExpense{Expense: claim})
 	}
 }

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"coop/node/service/books"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/years"
 	"coop/node/start"
-	"coop/node/wish"
 )
 
 // The further households of the food co-op. Some are in the other samples too.
@@ -62,7 +65,7 @@ func (f *foodCoop) setUp() {
 		return
 	}
 	f.bank = f.openBankAccount()
-	f.decide(alex, wish.OpenProposal{
+	f.decide(alex, decide.OpenProposal{
 		Title: f.text("Shares and monthly dues", "Anteile und Monatsbeitrag", "Participaciones y cuota mensual"),
 		Effects: []string{
 			"capital:" + f.text("Share", "Anteil", "Capital") + ",25 euro",
@@ -73,7 +76,7 @@ func (f *foodCoop) setUp() {
 	f.welcome([]string{bo, carmen, dilek, emeka, farah, greta, hugo, leon}, alex+",buyer", carmen+",buyer",
 		dilek+",auditor")
 	f.buyShare(alex)
-	f.do(alex, wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: f.farm, File: f.priceList()}})
+	f.do(alex, orders.ImportCatalogue{SupplierFile: orders.SupplierFile{Supplier: f.farm, File: f.priceList()}})
 	f.stockShelf()
 }
 
@@ -89,7 +92,7 @@ func (f *foodCoop) welcome(names []string, roles ...string) {
 	}
 }
 
-func (f *foodCoop) buyShare(name string) { f.do(name, wish.BuyShares{Count: "1"}) }
+func (f *foodCoop) buyShare(name string) { f.do(name, books.BuyShares{Count: "1"}) }
 
 // topUp has each household transfer a round sum that lasts for a month.
 func (f *foodCoop) topUp() {
@@ -145,7 +148,7 @@ func (f *foodCoop) playEvents(left int) {
 		f.assignTask(farah, f.text("Find a second supplier", "Einen zweiten Hof finden", "Buscar un segundo proveedor"),
 			f.text("Two farms have sent price lists.", "Zwei Höfe haben Preislisten geschickt.",
 				"Dos granjas han enviado sus precios."), 40)
-		f.decide(carmen, wish.OpenProposal{
+		f.decide(carmen, decide.OpenProposal{
 			Title: f.text("Save for a second fridge", "Für einen zweiten Kühlschrank sparen",
 				"Ahorrar para otra nevera"),
 			Effects: []string{"fund:" + f.text("Fridge fund", "Kühlschrankkasse", "Fondo de la nevera") + ",250 euro"},
@@ -164,7 +167,7 @@ func (f *foodCoop) playEvents(left int) {
 				"Claro. Te la dejo en la puerta."))
 	case 3:
 		f.admit(nikhil)
-		f.do(kasia, wish.SetProxy{Holder: jun})
+		f.do(kasia, decide.SetProxy{Holder: jun})
 		f.callMeeting(24, f.text("Members’ evening", "Mitgliederabend", "Reunión de miembros"), f.depot(),
 			f.text("A second supplier", "Ein zweiter Lieferant", "Un segundo proveedor"))
 	case 0:
@@ -188,7 +191,7 @@ func (f *foodCoop) writeProfiles() {
 // callGeneralMeeting has the first year audited, and puts its accounts on the agenda.
 func (f *foodCoop) callGeneralMeeting() {
 	year := fmt.Sprint(f.monthsAgo(foodMonths).Year())
-	f.do(dilek, wish.SignYear{
+	f.do(dilek, years.SignYear{
 		Year: year,
 		Note: f.text("Compared with the bank statements.", "Mit den Kontoauszügen verglichen.",
 			"Comparado con los extractos del banco."),
@@ -196,7 +199,7 @@ func (f *foodCoop) callGeneralMeeting() {
 	f.meeting = f.callMeeting(21, f.text("Annual general meeting", "Jahreshauptversammlung", "Asamblea general anual"),
 		f.depot(), f.text("1. Our first year\n2. The accounts", "1. Unser erstes Jahr\n2. Der Jahresabschluss",
 			"1. Nuestro primer año\n2. Las cuentas"))
-	f.motion = f.do(alex, wish.OpenProposal{
+	f.motion = f.do(alex, decide.OpenProposal{
 		Title: f.text("Adopt the first year’s accounts", "Den Jahresabschluss feststellen",
 			"Aprobar las cuentas del año"),
 		Effects: []string{"accounts:" + year}, Meeting: f.meeting,

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 // playOrderWeek plays a day of the weekly order, and of the shop and the shift that go with it. An order opens on the
@@ -28,7 +28,7 @@ func (f *foodCoop) playOrderWeek(left int) {
 	}
 	switch left % 7 {
 	case 3:
-		f.do(alex, wish.CloseOrder{Order: f.order})
+		f.do(alex, orders.CloseOrder{Order: f.order})
 	case 1:
 		f.deliver(left == 1)
 	}
@@ -40,8 +40,8 @@ func (f *foodCoop) openOrder(isLast bool) {
 	if isLast {
 		title = f.text("This week’s order", "Bestellung der Woche", "Pedido de esta semana")
 	}
-	f.order = f.do(alex, wish.OpenOrder{
-		SupplierFile: wish.SupplierFile{Supplier: f.farm}, Title: title, Markup: "8",
+	f.order = f.do(alex, orders.OpenOrder{
+		SupplierFile: orders.SupplierFile{Supplier: f.farm}, Title: title, Markup: "8",
 		Closes: f.at(4, "20:00"), Pickup: f.at(6, "17:00"),
 	})
 	for _, name := range f.households {
@@ -54,11 +54,11 @@ func (f *foodCoop) openOrder(isLast bool) {
 
 // fillBasket orders a few articles at random.
 func (f *foodCoop) fillBasket(name string) {
-	cmd := wish.FillBasket{Order: f.order, Add: true}
+	cmd := orders.FillBasket{Order: f.order, Add: true}
 	articles := f.articles()
 	for _, i := range f.random.Perm(len(articles))[:3+f.random.IntN(2)] {
 		count := 1 + f.random.IntN(articles[i].most)
-		cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: articles[i].code, Count: strconv.Itoa(count)})
+		cmd.Lines = append(cmd.Lines, orders.BasketLine{Code: articles[i].code, Count: strconv.Itoa(count)})
 	}
 	f.do(name, cmd)
 }
@@ -66,20 +66,20 @@ func (f *foodCoop) fillBasket(name string) {
 // deliver settles the week's order. Someone also buys from the shelf.
 func (f *foodCoop) deliver(isLast bool) {
 	f.waitUntil(17)
-	f.do(alex, wish.DeliverOrder{Order: f.order})
-	f.do(alex, wish.SettleOrder{Order: f.order})
-	items := []wish.TakenItem{
+	f.do(alex, orders.DeliverOrder{Order: f.order})
+	f.do(alex, orders.SettleOrder{Order: f.order})
+	items := []orders.TakenItem{
 		{Code: "oil", Quantity: "1"}, {Code: "rice", Quantity: "1 kg"}, {Code: "honey", Quantity: "1"},
 	}
 	buyer := f.households[f.random.IntN(len(f.households))]
 	if isLast {
 		buyer = alex
 	}
-	f.do(buyer, wish.TakeFromShelf{Items: []wish.TakenItem{items[f.random.IntN(len(items))]}})
+	f.do(buyer, orders.TakeFromShelf{Items: []orders.TakenItem{items[f.random.IntN(len(items))]}})
 }
 
 func (f *foodCoop) stockShelf() {
-	f.do(alex, wish.StockShelf{Items: []wish.ShelfItem{
+	f.do(alex, orders.StockShelf{Items: []orders.ShelfItem{
 		{Code: "oil", Name: f.text("Olive oil", "Olivenöl", "Aceite de oliva"), Price: "9.80", Add: "36"},
 		{Code: "rice", Name: f.text("Rice", "Reis", "Arroz"), Weighed: true, Price: "3.40", Add: "50 kg"},
 		{Code: "honey", Name: f.text("Honey", "Honig", "Miel"), Price: "6.50", Add: "36"},

@@ -5,7 +5,7 @@ import (
 	"embed"
 
 	"coop/node/photos"
-	"coop/node/wish"
+	"coop/node/service/market"
 )
 
 // pictures has the pictures of listings. Each is an export of the SVG file beside it.
@@ -15,11 +15,11 @@ var pictures embed.FS
 
 // post publishes a listing, and returns its ID. The picture may be "".
 func (c *Coop) post(owner, picture, kind, price, category, title string) string {
-	fields := wish.Listing{Kind: &kind, Title: &title, Price: &price, Category: &category}
+	fields := market.Listing{Kind: &kind, Title: &title, Price: &price, Category: &category}
 	if picture != "" {
 		fields.Photos = &[]string{c.addPhoto(picture)}
 	}
-	return c.do(owner, wish.AddListing{Listing: fields})
+	return c.do(owner, market.AddListing{Listing: fields})
 }
 
 // addPhoto stores one of the pictures in the founder's folder, from where other nodes fetch it. It returns its name.
@@ -38,5 +38,5 @@ func (c *Coop) addPhoto(picture string) string {
 // offerGift has Alex give away a thing that someone else is looking for, and propose that to them.
 func (c *Coop) offerGift(seeker, category, thing string) {
 	c.post(alex, "", "offer", "gift", category, thing)
-	c.do(alex, wish.RequestDeal{Listing: c.post(seeker, "", "need", "gift", category, thing)})
+	c.do(alex, market.RequestDeal{Listing: c.post(seeker, "", "need", "gift", category, thing)})
 }

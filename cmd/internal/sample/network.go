@@ -1,8 +1,10 @@
 package sample
 
 import (
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/networks"
 	"coop/node/start"
-	"coop/node/wish"
 )
 
 // edith founds the second time bank of the network.
@@ -18,7 +20,8 @@ func Network(c *Coop) {
 	})
 	c.admit(c.hillName())
 	if c.err == nil {
-		c.decide(c.people[0].name, wish.OpenProposal{Title: c.hillName(), Effects: []string{"members:" + c.hillName()}})
+		c.decide(c.people[0].name,
+			decide.OpenProposal{Title: c.hillName(), Effects: []string{"members:" + c.hillName()}})
 	}
 }
 
@@ -30,7 +33,7 @@ func Hill(c *Coop) {
 // JoinNetwork continues a story with the decision to join a network, which has given the co-op a membership code. Its
 // first two people become its delegates.
 func (c *Coop) JoinNetwork(code string) error {
-	cmd := wish.ProposeNetwork{Code: code, Limit: "20"}
+	cmd := networks.ProposeNetwork{Code: code, Limit: "20"}
 	for _, p := range c.people[:min(2, len(c.people))] {
 		cmd.Delegates = append(cmd.Delegates, p.name)
 	}
@@ -46,8 +49,8 @@ func (c *Coop) ShareOffers() error {
 		c.text("Piano tuning", "Klavier stimmen", "Afinar el piano"),
 		c.text("Bread-baking class", "Brotbackkurs", "Taller de pan"),
 	} {
-		offer := wish.Listing{Kind: new("offer"), Title: &title, Price: new("2 hour")}
-		c.do(femi, wish.AddListing{Listing: offer, Shared: new(true)})
+		offer := market.Listing{Kind: new("offer"), Title: &title, Price: new("2 hour")}
+		c.do(femi, market.AddListing{Listing: offer, Shared: new(true)})
 	}
 	return c.err
 }

@@ -6,8 +6,12 @@ import (
 	"time"
 
 	"coop/crdt/rules/member"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/messages"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/node/start"
-	"coop/node/wish"
 )
 
 // deviceName is the name of every device in a sample.
@@ -24,10 +28,10 @@ func (c *Coop) found(day time.Time, in start.FoundAs) {
 }
 
 // A prepared is a command that signs one given record. The usual commands for invitations need a network.
-type prepared wish.Unsigned
+type prepared command.Unsigned
 
-func (s prepared) Records(*wish.Author) ([]wish.Unsigned, error) {
-	return []wish.Unsigned{wish.Unsigned(s)}, nil
+func (s prepared) Records(*command.Author) ([]command.Unsigned, error) {
+	return []command.Unsigned{command.Unsigned(s)}, nil
 }
 
 // admit has the founder invite people and approve their join requests, which makes them guests.
@@ -58,12 +62,12 @@ func (c *Coop) makeMembers(names []string, roles ...string) {
 	for _, role := range roles {
 		effects = append(effects, "office:"+role)
 	}
-	c.decide(c.people[0].name, wish.OpenProposal{
+	c.decide(c.people[0].name, decide.OpenProposal{
 		Title:   c.text("Welcome our new members", "Neue Mitglieder aufnehmen", "Admitir a nuevos miembros"),
 		Effects: effects,
 	})
 	for _, name := range names {
-		c.do(name, wish.AcceptAlways{Max: "100", Unit: c.unit()})
+		c.do(name, payments.AcceptAlways{Max: "100", Unit: c.unit()})
 	}
 }
 
@@ -71,26 +75,26 @@ func (c *Coop) makeMembers(names []string, roles ...string) {
 func (c *Coop) unit() string { return c.state.People().Units[0].Code }
 
 // leave ends someone's membership. What they hold is left for the treasurer to settle.
-func (c *Coop) leave(name string) { c.do(name, wish.Leave{Coop: c.state.People().Name}) }
+func (c *Coop) leave(name string) { c.do(name, people.Leave{Coop: c.state.People().Name}) }
 
 // describe publishes someone's profile.
 func (c *Coop) describe(name, bio, skills string) {
 	first, _, _ := strings.Cut(name, " ")
-	c.do(name, wish.SaveProfile{Bio: &bio, Skills: &skills, Contact: new(strings.ToLower(first) + "@example.org")})
+	c.do(name, people.SaveProfile{Bio: &bio, Skills: &skills, Contact: new(strings.ToLower(first) + "@example.org")})
 }
 
 // chat has someone send Alex a private message. Further texts are the answers, in turns.
 func (c *Coop) chat(with string, texts ...string) {
 	from, to := with, alex
 	for _, text := range texts {
-		c.do(from, wish.SendMessage{To: to, Text: text})
+		c.do(from, messages.SendMessage{To: to, Text: text})
 		from, to = to, from
 	}
 }
 
 // addHelped admits a member without a device, for whom Carmen and Dilek act.
 func (c *Coop) addHelped(name string) {
-	c.decide(alex, wish.ProposeWithoutDevice{
+	c.decide(alex, people.ProposeWithoutDevice{
 		Title: c.text("Welcome ", "Willkommen, ", "Damos la bienvenida a ") + name,
 		Names: []string{name}, Helpers: []string{carmen, dilek},
 	})

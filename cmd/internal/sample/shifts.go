@@ -1,6 +1,6 @@
 package sample
 
-import "coop/node/wish"
+import "coop/node/service/work"
 
 // A rota is a weekly shift, which Carmen organizes and the others take in turns.
 type rota struct {
@@ -15,7 +15,7 @@ const rotaPlaces = 2
 
 // openRota announces a shift whose first date is some days ahead.
 func (c *Coop) openRota(title, note string, days int, dates uint32, workers []string) *rota {
-	shift := c.do(carmen, wish.OpenShift{
+	shift := c.do(carmen, work.OpenShift{
 		Title: title, Note: note, Start: c.at(days, "15:00"), End: "17:00", Places: rotaPlaces, Points: 3, Dates: dates,
 	})
 	return &rota{Coop: c, shift: shift, workers: workers}
@@ -32,12 +32,12 @@ func (r *rota) turn(date uint32) (names []string) {
 // signUp fills the next date.
 func (r *rota) signUp() {
 	for _, name := range r.turn(r.past + 1) {
-		r.do(name, wish.JoinShift{Shift: r.shift, Date: r.past + 1})
+		r.do(name, work.JoinShift{Shift: r.shift, Date: r.past + 1})
 	}
 }
 
 // confirmAttendance ends the date that signUp has filled.
 func (r *rota) confirmAttendance() {
 	r.past++
-	r.do(carmen, wish.ConfirmShift{Shift: r.shift, Date: r.past, Attended: r.turn(r.past)})
+	r.do(carmen, work.ConfirmShift{Shift: r.shift, Date: r.past, Attended: r.turn(r.past)})
 }

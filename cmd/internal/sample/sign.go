@@ -9,9 +9,10 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/seal"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/view"
 )
 
 // A person is someone with a device.
@@ -34,16 +35,16 @@ func (c *Coop) addPerson(name string, device *record.Private) {
 }
 
 // view returns what a person's node would show.
-func (c *Coop) view(name string) (*desk.View, *person) {
+func (c *Coop) view(name string) (*view.View, *person) {
 	for _, p := range c.people {
 		if p.name != name {
 			continue
 		}
-		v := &desk.View{
-			Subjects: desk.Subjects, Coop: c.state, State: c.state.State(), Device: p.device.Public(),
+		v := &view.View{
+			Subjects: service.Subjects, Coop: c.state, State: c.state.State(), Device: p.device.Public(),
 			Now: c.now, Load: c.load,
-			Keyring: p.keyring, Cache: &desk.Cache{},
-			Local: desk.Local{Joined: true, Known: true, Synced: c.now, HasPhoto: func(record.ID) bool { return true }},
+			Keyring: p.keyring, Cache: &view.Cache{},
+			Local: view.Local{Joined: true, Known: true, Synced: c.now, HasPhoto: func(record.ID) bool { return true }},
 		}
 		v.Me, _ = v.State.People.Author(v.Device)
 		return v, p
@@ -52,14 +53,14 @@ func (c *Coop) view(name string) (*desk.View, *person) {
 }
 
 // do executes a command as a person, and has the teller confirm it. It returns the ID of the command's last record.
-func (c *Coop) do(name string, cmd wish.Command) string {
+func (c *Coop) do(name string, cmd command.Command) string {
 	if c.err != nil {
 		return ""
 	}
 	c.now = c.now.Add(commandTime)
 	v, p := c.view(name)
 	held := func(record.ID) int64 { return c.now.UnixMilli() }
-	records, err := (&wish.Author{View: v, Effects: wish.AllEffects, Key: p.device, Held: held}).Permitted(cmd)
+	records, err := (&command.Author{View: v, Effects: service.AllEffects, Key: p.device, Held: held}).Permitted(cmd)
 	if err != nil {
 		c.err = fmt.Errorf("%T by %s on %s: %w", cmd, name, c.now.Format(time.DateOnly), err)
 	}

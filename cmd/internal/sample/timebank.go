@@ -3,8 +3,10 @@ package sample
 import (
 	"slices"
 
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
 )
 
 // An offer is a listing that its owner is paid for now and then.
@@ -39,7 +41,7 @@ func TimeBank(c *Coop) {
 			c.describeNeighbours()
 		case 120:
 			note := c.text("For the community", "Für die Gemeinschaft", "Para la comunidad")
-			c.do(hugo, wish.Pay{Who: "treasury", Amount: "3 hour", For: "gift", Note: note})
+			c.do(hugo, payments.Pay{Who: "treasury", Amount: "3 hour", For: "gift", Note: note})
 		case 100:
 			c.addHelped(mabel)
 		case 60:
@@ -53,16 +55,16 @@ func TimeBank(c *Coop) {
 			c.assignTask(greta, c.text("Make a poster", "Ein Plakat machen", "Hacer un cartel"),
 				c.text("It is at the printer’s.", "Es ist in der Druckerei.", "Ya está en la imprenta."), 80)
 		case 25:
-			c.do(farah, wish.Pay{Who: leon, Amount: "2 hour", Note: c.text("Painting", "Streichen", "Pintar")})
+			c.do(farah, payments.Pay{Who: leon, Amount: "2 hour", Note: c.text("Painting", "Streichen", "Pintar")})
 			c.leave(leon)
 		case 16:
 			deal = c.book(alex, offers[2], 3)
 		case 12:
-			c.do(offers[2].owner, wish.DeliverDeal{Deal: deal})
-			c.do(alex, wish.ReceiveDeal{Deal: deal})
+			c.do(offers[2].owner, market.DeliverDeal{Deal: deal})
+			c.do(alex, market.ReceiveDeal{Deal: deal})
 		case 4:
 			c.postNeeds()
-			c.do(hugo, wish.SetProxy{Holder: greta})
+			c.do(hugo, decide.SetProxy{Holder: greta})
 			c.callMeeting(20, c.text("Shared supper", "Gemeinsames Abendessen", "Cena compartida"), place,
 				c.text("Welcoming newcomers", "Neue willkommen heißen", "Dar la bienvenida a la gente nueva"))
 		case 1:
@@ -76,7 +78,7 @@ func TimeBank(c *Coop) {
 					"Trae una, por favor. A la mía le quedan cuatro cuerdas."))
 		}
 	}
-	c.do(dilek, wish.Pay{Who: alex, Amount: "2 hour", For: garden.id})
+	c.do(dilek, payments.Pay{Who: alex, Amount: "2 hour", For: garden.id})
 	c.prepareTour(debate{
 		title: c.text("Hold a repair café every first Saturday", "Reparaturcafé an jedem ersten Samstag",
 			"Un café de reparaciones el primer sábado de cada mes"),
@@ -94,16 +96,16 @@ func (c *Coop) trade(payer string, o offer) {
 	if payer == o.owner {
 		return
 	}
-	payment := c.do(payer, wish.Pay{Who: o.owner, Amount: o.price, For: o.id})
+	payment := c.do(payer, payments.Pay{Who: o.owner, Amount: o.price, For: o.id})
 	if o.owner == alex {
-		c.do(alex, wish.Accept{Payment: payment})
+		c.do(alex, payments.Accept{Payment: payment})
 	}
 }
 
 // book agrees on an hour some days ahead, and returns the ID of the deal.
 func (c *Coop) book(name string, o offer, days int) string {
-	deal := c.do(name, wish.RequestDeal{Listing: o.id, From: c.at(days, "17:00"), Until: c.at(days, "18:00")})
-	c.do(o.owner, wish.AcceptDeal{Deal: deal})
+	deal := c.do(name, market.RequestDeal{Listing: o.id, From: c.at(days, "17:00"), Until: c.at(days, "18:00")})
+	c.do(o.owner, market.AcceptDeal{Deal: deal})
 	return deal
 }
 

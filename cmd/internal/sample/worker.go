@@ -3,8 +3,14 @@ package sample
 import (
 	"time"
 
+	"coop/node/service/billing"
+	"coop/node/service/books"
+	"coop/node/service/decide"
+	"coop/node/service/payroll"
+	"coop/node/service/people"
+	"coop/node/service/tax"
+	"coop/node/service/work"
 	"coop/node/start"
-	"coop/node/wish"
 )
 
 // noor is on probation in the worker co-op.
@@ -53,11 +59,11 @@ func (w *workerCoop) setUp() {
 	members := []string{alex, bo, carmen, dilek, leon}
 	w.admit(bo, carmen, dilek, leon, noor)
 	w.bank = w.openBankAccount()
-	w.decide(alex, wish.ProposeProbation{
+	w.decide(alex, people.ProposeProbation{
 		Who: noor, Title: w.text("Probation for Noor", "Probezeit für Noor", "Periodo de prueba de Noor"),
 	})
-	w.decide(alex, wish.ProposePayRate{Title: w.text("Our pay", "Unser Lohn", "Nuestro salario"), Amount: "16.50"})
-	w.decide(alex, wish.OpenProposal{
+	w.decide(alex, payroll.ProposePayRate{Title: w.text("Our pay", "Unser Lohn", "Nuestro salario"), Amount: "16.50"})
+	w.decide(alex, decide.OpenProposal{
 		Title:   w.text("Members’ shares", "Genossenschaftsanteile", "Participaciones"),
 		Effects: []string{"capital:" + w.text("Share", "Anteil", "Capital") + ",50 euro"},
 	})
@@ -68,28 +74,28 @@ func (w *workerCoop) setUp() {
 	w.bank.book("grants", w.text("Start-up grant", "Gründungszuschuss", "Ayuda inicial"), 3000_00)
 	w.bank.confirmEntries()
 	for _, name := range members {
-		w.do(name, wish.BuyShares{Count: "4"})
+		w.do(name, books.BuyShares{Count: "4"})
 	}
 	w.addClients()
 }
 
 // addClients sets up invoices with tax, a client with a job on every weekday, and one with a weekly job.
 func (w *workerCoop) addClients() {
-	w.do(alex, wish.SetTax{
+	w.do(alex, tax.SetTax{
 		Name: w.text("VAT", "USt.", "IVA"), Rates: []string{w.text("23", "19", "21")}, From: w.inDays(0),
 	})
-	w.do(alex, wish.SetUpBilling{
+	w.do(alex, billing.SetUpBilling{
 		Address:   new(w.text("12 Mill Lane\nCork", "Mühlenweg 12\n04109 Leipzig", "Calle Mayor 12\n46001 Valencia")),
 		TaxNumber: new(w.text("IE1234567X", "DE123456789", "F12345678")),
 	})
-	w.do(alex, wish.SaveClient{New: true, Client: w.couriers, Rate: "48", Address: new(w.text(
+	w.do(alex, work.SaveClient{New: true, Client: w.couriers, Rate: "48", Address: new(w.text(
 		"12 Dock Road\nDublin 1", "Hafenstraße 12\n28217 Bremen", "Calle del Puerto 12\n46011 Valencia"))})
-	w.do(alex, wish.SaveClient{New: true, Client: w.school, Rate: "42", Days: new(30), Address: new(w.text(
+	w.do(alex, work.SaveClient{New: true, Client: w.school, Rate: "42", Days: new(30), Address: new(w.text(
 		"1 Elm Road\nDublin 9", "Ulmenweg 1\n28199 Bremen", "Calle de los Olmos 1\n46020 Valencia"))})
-	w.do(alex, wish.SetClientNotes{
+	w.do(alex, work.SetClientNotes{
 		Client: w.couriers, Text: w.text("Gate code 4711", "Torcode 4711", "Código del portón: 4711"),
 	})
-	w.do(alex, wish.PlanJob{
+	w.do(alex, work.PlanJob{
 		Client: w.couriers, Title: w.text("Fleet check", "Flottenwartung", "Revisión de la flota"),
 		From: w.at(1, "06:00"), Until: "09:00", Workers: &[]string{bo, noor},
 		Weekdays: []string{"mon", "tue", "wed", "thu", "fri"},
@@ -101,13 +107,13 @@ func (w *workerCoop) work(left int) {
 	repairs := w.text("Repairs", "Reparaturen", "Reparaciones")
 	isWeekend := w.now.Weekday() == time.Saturday || w.now.Weekday() == time.Sunday
 	if !isWeekend {
-		w.do(bo, wish.RecordVisit{JobVisit: wish.JobVisit{Job: w.couriers}})
-		w.do(noor, wish.RecordVisit{JobVisit: wish.JobVisit{Job: w.couriers}})
+		w.do(bo, work.RecordVisit{JobVisit: work.JobVisit{Job: w.couriers}})
+		w.do(noor, work.RecordVisit{JobVisit: work.JobVisit{Job: w.couriers}})
 	}
 	if !isWeekend || left == 0 {
 		lengths := []string{"5:30", "6:00", "6:15", "7:30"}
-		w.do(alex, wish.AddHours{Hours: lengths[left%len(lengths)], Note: repairs})
-		w.do(carmen, wish.AddHours{Hours: "6:00", Note: w.text("Counter", "Verkauf", "Mostrador")})
+		w.do(alex, work.AddHours{Hours: lengths[left%len(lengths)], Note: repairs})
+		w.do(carmen, work.AddHours{Hours: "6:00", Note: w.text("Counter", "Verkauf", "Mostrador")})
 		w.hoursWait = true
 	}
 	if left%7 == 1 {
@@ -121,8 +127,8 @@ func (w *workerCoop) work(left int) {
 // confirmHours confirms all waiting hours. Nobody can confirm their own, so that takes two people.
 func (w *workerCoop) confirmHours() {
 	if w.hoursWait {
-		w.do(carmen, wish.ReviewHours{All: true})
-		w.do(alex, wish.ReviewHours{All: true})
+		w.do(carmen, work.ReviewHours{All: true})
+		w.do(alex, work.ReviewHours{All: true})
 	}
 	w.hoursWait = false
 }
@@ -133,9 +139,9 @@ func (w *workerCoop) closeMonth() {
 	w.bank.reconcile()
 	w.confirmHours()
 	w.bank.transfer(w.couriers, -w.balanceOf(w.couriers))
-	w.do(alex, wish.IssueInvoice{Client: w.couriers, Through: month})
-	w.do(alex, wish.EnterWages{Month: month})
-	w.do(dilek, wish.ReviewWages{Month: month}) // only someone who is not on the list may
+	w.do(alex, billing.IssueInvoice{Client: w.couriers, Through: month})
+	w.do(alex, payroll.EnterWages{Month: month})
+	w.do(dilek, payroll.ReviewWages{Month: month}) // only someone who is not on the list may
 	w.bank.payClaimsAndWages()
 	w.bank.payRent(w.text("Dockside Properties", "Hafen-Immobilien", "Inmuebles del Puerto"), 850_00)
 	w.bank.book("goods", w.text("Spare parts", "Ersatzteile", "Recambios"), -int64(600_00+w.random.IntN(300_00)))
@@ -160,7 +166,7 @@ func (w *workerCoop) playEvents(left int) {
 		w.claimExpense(carmen, "64.00", "repairs",
 			w.text("A lock for the yard", "Ein Schloss für den Hof", "Un candado"), alex, bo)
 	case 45:
-		w.do(alex, wish.IssueInvoice{Client: w.school, Extra: true, Lines: []wish.InvoiceLine{
+		w.do(alex, billing.IssueInvoice{Client: w.school, Extra: true, Lines: []billing.InvoiceLine{
 			{Text: w.text("Safety check", "Sicherheitsprüfung", "Revisión de seguridad"), Quantity: "8", Price: "35"},
 		}})
 	case 34:
@@ -170,8 +176,8 @@ func (w *workerCoop) playEvents(left int) {
 	case 21:
 		w.assignTask(bo, w.text("Buy a repair stand", "Einen Montageständer kaufen", "Comprar un caballete"),
 			w.text("It is ordered.", "Er ist bestellt.", "Ya está pedido."), 50)
-		w.do(bo, wish.SignPeriod{Period: "2"})
-		w.decide(alex, wish.OpenProposal{
+		w.do(bo, books.SignPeriod{Period: "2"})
+		w.decide(alex, decide.OpenProposal{
 			Title: w.text("Share our first surplus", "Unseren ersten Überschuss teilen",
 				"Repartir el primer excedente"),
 			Effects: []string{"dividend:300 euro,1,2,hours"},
@@ -193,7 +199,7 @@ func (w *workerCoop) playLastDay(workshop string) {
 	w.rota.signUp()
 	w.bookBetween("equipment", "depreciation", "120", w.text("Wear of the tools", "Abnutzung", "Desgaste"))
 	w.enterSmallInvoice(w.text("Clean Rags", "Putztuch-Service", "Trapos Limpios"), "18.60", "other-spending")
-	w.do(alex, wish.PlanJob{
+	w.do(alex, work.PlanJob{
 		Client: w.school, Title: w.text("Repair class", "Schrauberkurs", "Taller de mecánica"),
 		From: w.at(1, "16:00"), Until: "18:00", Every: new(1), Workers: &[]string{alex},
 	})

@@ -12,8 +12,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/files"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -42,7 +42,7 @@ type Syncer struct {
 	place      place // as it is saved
 
 	mu    sync.Mutex
-	state desk.Folder
+	state view.Folder
 }
 
 // Open returns the box of a node whose data folder is dataDir. It does nothing until [Syncer.Start].
@@ -58,7 +58,7 @@ func Open(n *node.Node, dataDir string) (*Syncer, error) {
 }
 
 // unread returns the state of a folder before the first pass.
-func unread(path string) desk.Folder { return desk.Folder{Path: path, Busy: path != ""} }
+func unread(path string) view.Folder { return view.Folder{Path: path, Busy: path != ""} }
 
 // Status reports the chosen folder, and why the latest attempt to sync through it failed, if it did. The node's views
 // have the details.
@@ -103,7 +103,7 @@ func (b *Syncer) Choose(typed string) error {
 }
 
 // setState passes a state on to the node. The caller holds b.publishing.
-func (b *Syncer) setState(ctx context.Context, state desk.Folder) {
+func (b *Syncer) setState(ctx context.Context, state view.Folder) {
 	b.mu.Lock()
 	b.state = state
 	b.mu.Unlock()

@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/bundle"
 )
 
@@ -20,8 +20,8 @@ const (
 )
 
 // describe returns the state of the folder after a step that ended with failure, which may be nil.
-func (f *folder) describe(failure error) desk.Folder {
-	out := desk.Folder{
+func (f *folder) describe(failure error) view.Folder {
+	out := view.Folder{
 		Path: f.chosen, Drive: f.drive, Absent: isAbsence(failure), Failure: f.explain(failure),
 		Busy: f.busy, Records: f.records, PhotosLeftOut: f.photosLeftOut, CopiedAt: f.copiedAt,
 	}
@@ -36,11 +36,11 @@ func (f *folder) describe(failure error) desk.Folder {
 		}
 	}
 	for _, name := range f.placeholders {
-		out.Files = append(out.Files, desk.FolderFile{
+		out.Files = append(out.Files, view.FolderFile{
 			Name: name, Device: f.deviceOf(name), Problem: reason.New(placeholder), Lasting: true,
 		})
 	}
-	slices.SortFunc(out.Files, func(a, b desk.FolderFile) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(out.Files, func(a, b view.FolderFile) int { return strings.Compare(a.Name, b.Name) })
 	return out
 }
 
@@ -61,8 +61,8 @@ func (f *folder) explain(failure error) *reason.Reason {
 // placeholder is the reason code for a file whose contents are not on this computer.
 const placeholder = "letterbox/placeholder"
 
-func (f *folder) describeFile(name string, file *file) desk.FolderFile {
-	out := desk.FolderFile{Name: name, Device: f.deviceOf(name), Modified: file.modified}
+func (f *folder) describeFile(name string, file *file) view.FolderFile {
+	out := view.FolderFile{Name: name, Device: f.deviceOf(name), Modified: file.modified}
 	why := file.came.Why
 	switch {
 	case why == nil && !file.omitsNews:

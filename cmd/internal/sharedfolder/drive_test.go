@@ -13,8 +13,11 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -29,13 +32,13 @@ func neverMet(t *testing.T, names ...string) (dir string, all []*member) {
 		add(nodetest.Join(t, nodetest.NewStreet(), ana.Code(day), name))
 	}
 	settle(all...)
-	admit := ana.Does(wish.OpenProposal{Title: "Members", Effects: []string{"members:" + strings.Join(names, ",")}})
+	admit := ana.Does(decide.OpenProposal{Title: "Members", Effects: []string{"members:" + strings.Join(names, ",")}})
 	ana.Votes(admit, proposal.Yes)
 	settle(all...)
 	return dir, all
 }
 
-func (m *member) pay(whom string) record.ID { return m.Does(wish.Pay{Who: whom, Amount: "1 hour"}) }
+func (m *member) pay(whom string) record.ID { return m.Does(payments.Pay{Who: whom, Amount: "1 hour"}) }
 
 // problemWith returns the code of the problem that m reports with another's file, or "".
 func (m *member) problemWith(other *member) string {
@@ -190,9 +193,9 @@ func TestCopyOfAMissingFolderIsNotUsed(t *testing.T) {
 // attach proposes something with an attachment of the given size, and returns a test for whether a member has that.
 func (m *member) attach(size int) (isWith func(*member) bool) {
 	file, attached := m.Uploads("quote.pdf", nodetest.PDF(size))
-	m.Does(wish.Attach{To: m.Does(wish.OpenProposal{Title: "Roof"}).String(), Attached: attached})
+	m.Does(payments.Attach{To: m.Does(decide.OpenProposal{Title: "Roof"}).String(), Attached: attached})
 	return func(other *member) bool {
-		return nodetest.Ask(other.House, func(v *desk.View) bool { return v.HasAttachment(file) })
+		return nodetest.Ask(other.House, func(v *view.View) bool { return v.HasAttachment(file) })
 	}
 }
 
@@ -220,7 +223,7 @@ func TestRecordsAreWrittenBeforeManyPhotos(t *testing.T) {
 }
 
 func (m *member) isInPast(earlier, later record.ID) bool {
-	return nodetest.Ask(m.House, func(v *desk.View) bool {
+	return nodetest.Ask(m.House, func(v *view.View) bool {
 		refs := find(v.Coop.History(), []record.ID{earlier, later})
 		return v.Coop.History().InPast(refs[0], refs[1])
 	})
@@ -229,7 +232,9 @@ func (m *member) isInPast(earlier, later record.ID) bool {
 func TestAdviceAssumesADriveUntilAProgramIsSeenToCopyTheFolder(t *testing.T) {
 	dir, all := neverMet(t, "Bo")
 	ana, bo := all[0], all[1]
-	suggested := func() int { return nodetest.Ask(ana.House, func(v *desk.View) int { return v.SuggestedDays(7) }) }
+	suggested := func() int {
+		return nodetest.Ask(ana.House, func(v *view.View) int { return peers.SuggestedDays(v, 7) })
+	}
 	for _, want := range []int{15, 0} { // both run at once on two occasions
 		sleep(2*time.Hour, all...)
 		ana.look()
@@ -258,14 +263,14 @@ func TestDailyDriveNeedsNoLongerVotes(t *testing.T) {
 			m.look()
 		}
 	}
-	if days := nodetest.Ask(ana.House, func(v *desk.View) int { return v.SuggestedDays(7) }); days != 0 {
+	if days := nodetest.Ask(ana.House, func(v *view.View) int { return peers.SuggestedDays(v, 7) }); days != 0 {
 		t.Errorf("Ana is advised %d days", days)
 	}
 	bo.pay("Ana")
 	for wait, want := range map[time.Duration]bool{3 * day: false, 5 * day: true} {
-		alarmed := nodetest.Ask(bo.House, func(v *desk.View) bool {
+		alarmed := nodetest.Ask(bo.House, func(v *view.View) bool {
 			v.Now = v.Now.Add(wait)
-			return v.Advice() != nil
+			return tellers.Advice(v) != nil
 		})
 		if alarmed != want {
 			t.Errorf("after %v, Bo is alarmed: %v", wait, alarmed)

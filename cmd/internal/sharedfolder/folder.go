@@ -9,8 +9,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/filesync"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -43,12 +43,12 @@ type visit struct {
 	files        map[string]*file // by name, including this device's own
 	placeholders []string         // the names of files for which a cloud program shows only a stand-in
 	lookedAt     time.Time        // when the files were last listed
-	copiedAt     time.Time        // see [desk.Folder.CopiedAt]
+	copiedAt     time.Time        // see [view.Folder.CopiedAt]
 
 	changed  bool      // whether the node or a file has changed since the last decision about writing
 	finished time.Time // when the node last wrote the records that it holds back until a file leaves
 	busy     bool      // whether a write is due for which the drive should stay plugged in
-	records  int       // see [desk.Folder.Records]
+	records  int       // see [view.Folder.Records]
 
 	attempted    time.Time // when it last tried to write the own file, or zero
 	writeFailure error     // why that failed, or nil
@@ -159,7 +159,7 @@ func (f *folder) flush(ctx context.Context) error {
 // observe updates f.local.
 func (f *folder) observe(ctx context.Context) error {
 	before := f.local
-	err := f.node.Read(ctx, func(v *desk.View) {
+	err := f.node.Read(ctx, func(v *view.View) {
 		coop := f.syncer.DataDir.Secrets().Coop
 		f.local = localState{
 			now: v.Now, coop: coop, ownName: api.BundleName(coop, v.Device), records: v.Coop.History().Len(),

@@ -15,8 +15,10 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -126,7 +128,7 @@ func sleep(d time.Duration, all ...*member) {
 }
 
 func (m *member) has(id record.ID) bool {
-	return nodetest.Ask(m.House, func(v *desk.View) bool {
+	return nodetest.Ask(m.House, func(v *view.View) bool {
 		_, held := v.Coop.History().Find(id)
 		return held
 	})
@@ -164,12 +166,12 @@ func TestIdleComputersWriteNothing(t *testing.T) {
 
 func TestOnlyTypingWaitsForItsMinute(t *testing.T) {
 	_, ana, bo, cy := threeApart(t)
-	poll := ana.Does(wish.OpenProposal{Title: "Paint the shed"})
+	poll := ana.Does(decide.OpenProposal{Title: "Paint the shed"})
 	settle(ana, bo, cy)
-	draft := bo.Does(wish.DraftProposal{Title: "Rules", Text: "No dogs."})
+	draft := bo.Does(decide.DraftProposal{Title: "Rules", Text: "No dogs."})
 	for what, change := range map[string]func(){
 		"vote":    func() { bo.Votes(poll, proposal.Yes) },
-		"payment": func() { bo.Does(wish.Pay{Who: "Ana", Amount: "1 hour"}) },
+		"payment": func() { bo.Does(payments.Pay{Who: "Ana", Amount: "1 hour"}) },
 		"listing": func() { bo.offer("Jam") },
 	} {
 		change()
@@ -180,7 +182,7 @@ func TestOnlyTypingWaitsForItsMinute(t *testing.T) {
 			t.Errorf("the %s was not written at once: %+v", what, bo.status())
 		}
 	}
-	bo.Does(wish.EditText{Draft: draft.String(), Text: "No dogs or cats."})
+	bo.Does(decide.EditText{Draft: draft.String(), Text: "No dogs or cats."})
 	if bo.look() || bo.status().State != api.FolderWriting {
 		t.Errorf("typing was written within a minute, or is not said to wait: %+v", bo.status())
 	}
@@ -202,7 +204,7 @@ func TestTellersWhoNeverMeetConfirmAPayment(t *testing.T) {
 			nodetest.AwaitSame(ana, others[0], others[1])
 			_, all := apart(t, street, ana, others[0], others[1])
 			all = all[:present]
-			payment := ana.Does(wish.Pay{Who: "Bo", Amount: "1 hour"})
+			payment := ana.Does(payments.Pay{Who: "Bo", Amount: "1 hour"})
 			for _, m := range all {
 				m.Close()
 			}
@@ -212,7 +214,7 @@ func TestTellersWhoNeverMeetConfirmAPayment(t *testing.T) {
 				for _, m := range all {
 					m.restart()
 					m.visit()
-					if m.has(payment) && nodetest.Ask(m.House, func(v *desk.View) int { return v.Coop.Provisional() }) == 0 {
+					if m.has(payment) && nodetest.Ask(m.House, func(v *view.View) int { return v.Coop.Provisional() }) == 0 {
 						confirmed++
 					}
 					m.Close()
@@ -320,7 +322,7 @@ func TestRemovedDevicesFileIsDeletedOnce(t *testing.T) {
 	settle(all...)
 	street.Meet(ana.House, bo.House)
 	nodetest.AwaitSame(ana.House, bo.House)
-	bo.Does(wish.RevokeDevice{Device: lost.DataDir.Device().Public().String()})
+	bo.Does(computer.RevokeDevice{Device: lost.DataDir.Device().Public().String()})
 	nodetest.AwaitSame(ana.House, bo.House)
 	lost.offer("Jam")
 	settle(lost, ana, bo)
@@ -342,21 +344,21 @@ func TestFolderDoesNotShortenTheCheckAfterAReboot(t *testing.T) {
 	if wrote := bo.look(); !wrote || !bo.has(jam) {
 		t.Fatal("Bo did not sync through the folder")
 	}
-	bo.Refuses(wish.Pay{Who: "Ana", Amount: "1 hour"}, "home/unasked")
+	bo.Refuses(payments.Pay{Who: "Ana", Amount: "1 hour"}, "home/unasked")
 	bo.restart() // closing must not end the check either
-	bo.Refuses(wish.Pay{Who: "Ana", Amount: "1 hour"}, "home/unasked")
+	bo.Refuses(payments.Pay{Who: "Ana", Amount: "1 hour"}, "home/unasked")
 }
 
 func TestFolderDoesNotEndASoleTellersWait(t *testing.T) {
 	_, ana, bo, cy := threeApart(t)
-	id := ana.Does(wish.OpenProposal{Title: "Paint the shed"})
+	id := ana.Does(decide.OpenProposal{Title: "Paint the shed"})
 	settle(ana, bo, cy)
 	bo.Votes(id, proposal.Yes)
 	bo.visit()
 	isOpen := func() bool {
-		return nodetest.Ask(ana.House, func(v *desk.View) bool { return v.State.Proposals.Unclosed(id) })
+		return nodetest.Ask(ana.House, func(v *view.View) bool { return v.State.Proposals.Unclosed(id) })
 	}
-	deadline := nodetest.Ask(ana.House, func(v *desk.View) time.Time {
+	deadline := nodetest.Ask(ana.House, func(v *view.View) time.Time {
 		p, _ := v.State.Proposals.Proposals.Get(id)
 		return time.UnixMilli(p.ClosesAt)
 	})
@@ -397,7 +399,7 @@ func TestDriveIsUsedWhenItAppears(t *testing.T) {
 	}
 	check(t, box.Choose(dir)) // as a start with the same flag does
 	check(t, os.Rename(dir+"-unplugged", dir))
-	bo.Await("the listing", func(v *desk.View) bool { return v.State.Listings.Has(jam) })
+	bo.Await("the listing", func(v *view.View) bool { return v.State.Listings.Has(jam) })
 	bread := bo.offer("Bread")
 	stop()
 	if ana.visit(); !ana.has(bread) {

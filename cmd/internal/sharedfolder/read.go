@@ -13,8 +13,8 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/filesync"
+	"coop/node/view"
 	"coop/sync/bundle"
 	"coop/sync/replica"
 )
@@ -92,7 +92,7 @@ func (f *folder) mayRetry(known *file) bool {
 func (f *folder) readClosedGaps(ctx context.Context) error {
 	for range len(f.files) {
 		var ready []string
-		err := f.node.Read(ctx, func(v *desk.View) {
+		err := f.node.Read(ctx, func(v *view.View) {
 			for name, file := range f.files {
 				if file.hasGap() && holdsAll(v.Coop.History(), file.came.Omits) {
 					ready = append(ready, name)

@@ -12,9 +12,9 @@ import (
 	"syscall"
 
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/filesync"
+	"coop/node/view"
 )
 
 // maxQuickPhotoBytes is how much of its photos a file has at first. More would keep a vote from a slow drive for many
@@ -61,7 +61,7 @@ func (f *folder) readBack(ctx context.Context) error {
 		own.written = true
 	}
 	f.busy = f.photosDue
-	return f.node.Read(ctx, func(v *desk.View) { f.records = f.findUnsaved(v.Coop.History()).first })
+	return f.node.Read(ctx, func(v *view.View) { f.records = f.findUnsaved(v.Coop.History()).first })
 }
 
 // replace writes and flushes the file. If space is short, the records go before the photos.

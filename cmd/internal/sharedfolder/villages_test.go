@@ -13,10 +13,12 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/files"
 	"coop/node/filesync"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
 )
@@ -52,7 +54,7 @@ func newVillages(t *testing.T, byHand bool) *villages {
 		}
 	}
 	carry(v.bo, v.cy, v.di, v.ed, v.ana)
-	v.ana.Votes(v.ana.Does(wish.OpenProposal{Title: "Members", Effects: []string{"members:Bo,Cy,Di,Ed"}}), proposal.Yes)
+	v.ana.Votes(v.ana.Does(decide.OpenProposal{Title: "Members", Effects: []string{"members:Bo,Cy,Di,Ed"}}), proposal.Yes)
 	carry(v.ana, v.bo, v.cy, v.di, v.ed)
 	for _, m := range []*member{v.bo, v.cy, v.ed} {
 		check(t, os.Remove(filepath.Join(v.drive, m.fileName())))
@@ -91,12 +93,12 @@ func (v *villages) meet(street *nodetest.Street, neighbours ...*member) {
 	}
 	for _, h := range houses[1:] {
 		street.Meet(houses[0], h)
-		h.Await("its neighbour", func(v *desk.View) bool { return v.Connected(houses[0].DataDir.Device().Public()) })
+		h.Await("its neighbour", func(v *view.View) bool { return peers.Connected(v, houses[0].DataDir.Device().Public()) })
 	}
 	for _, h := range houses[1:] { // unlike AwaitSame, this does not wait for a teller
-		h.Await("its neighbour's records", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Equal })
+		h.Await("its neighbour's records", func(v *view.View) bool { return len(v.Peers) == 1 && v.Peers[0].Equal })
 	}
-	houses[0].Await("its neighbours' records", func(v *desk.View) bool {
+	houses[0].Await("its neighbours' records", func(v *view.View) bool {
 		return !slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return !p.Equal })
 	})
 	if street == v.near {
@@ -104,7 +106,7 @@ func (v *villages) meet(street *nodetest.Street, neighbours ...*member) {
 	}
 	for _, h := range houses {
 		street.Part(h)
-		h.Await("no peers", func(v *desk.View) bool { return len(v.Peers) == 0 })
+		h.Await("no peers", func(v *view.View) bool { return len(v.Peers) == 0 })
 	}
 }
 
@@ -136,10 +138,10 @@ func (v *villages) note(format string, args ...any) {
 
 // propose opens a vote and notes the warning, if there is one.
 func (v *villages) propose(m *member, title string, days int) record.ID {
-	id := m.Does(wish.OpenProposal{Title: title, Days: days})
-	v.note("%s opens %s: %s", m.Name, title, nodetest.Ask(m.House, func(v *desk.View) string {
+	id := m.Does(decide.OpenProposal{Title: title, Days: days})
+	v.note("%s opens %s: %s", m.Name, title, nodetest.Ask(m.House, func(v *view.View) string {
 		p, _ := v.State.Proposals.Proposals.Get(id)
-		if warning := v.SlowVoters(p, v.State.Proposals.PollOf(id)); warning != nil {
+		if warning := peers.SlowVoters(v, p, v.State.Proposals.PollOf(id)); warning != nil {
 			return fmt.Sprintf("allow %d days", warning.Args[len(warning.Args)-1].Number())
 		}
 		return "no warning"
@@ -184,7 +186,7 @@ func (v *villages) liveAMonth() []string {
 			}
 		}
 		for _, m := range all {
-			if nodetest.Says(nodetest.Ask(m.House, (*desk.View).Advice), "reseat/") {
+			if nodetest.Says(nodetest.Ask(m.House, tellers.Advice), "reseat/") {
 				v.note("%s is told to replace the teller", m.Name)
 			}
 		}
@@ -195,7 +197,7 @@ func (v *villages) liveAMonth() []string {
 
 // outcome returns the status of a proposal and the number of votes that count.
 func (m *member) outcome(id record.ID) string {
-	return nodetest.Ask(m.House, func(v *desk.View) string {
+	return nodetest.Ask(m.House, func(v *view.View) string {
 		p, known := v.State.Committed.Proposals.Proposals.Get(id)
 		if !known {
 			return "not yet"

@@ -10,8 +10,9 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/record"
-	"coop/node/desk"
 	"coop/node/filesync"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/sync/wire"
 	"coop/ui/api"
 )
@@ -25,7 +26,7 @@ const (
 	retryWriteAfter = 10 * time.Second
 
 	// staleAfter is the age from which a file's needs are ignored, or one absent member would make all files grow.
-	staleAfter = desk.FilesKeepFor
+	staleAfter = peers.FilesKeepFor
 
 	// refreshAfter is the age from which a device that cannot use another's file rewrites its own, so that its needs
 	// count again.
@@ -63,7 +64,7 @@ func (f *folder) writeIfDue(ctx context.Context) error {
 		return nil
 	}
 	var p plan
-	if err := f.node.Read(ctx, func(v *desk.View) { p = f.plan(v) }); err != nil {
+	if err := f.node.Read(ctx, func(v *view.View) { p = f.plan(v) }); err != nil {
 		return err
 	}
 	f.records = p.unsaved.first
@@ -105,7 +106,7 @@ func (f *folder) writeAfterFinish(ctx context.Context) error {
 }
 
 // plan compares the files with the node's state. It runs in the event loop.
-func (f *folder) plan(v *desk.View) plan {
+func (f *folder) plan(v *view.View) plan {
 	p := plan{order: filesync.Order{AskForPhotos: true}}
 	h := v.Coop.History()
 	readers, removed := f.findDevices(v)
@@ -128,7 +129,7 @@ func (f *folder) plan(v *desk.View) plan {
 	}
 	if len(p.order.Readers) > 0 { // a file for nobody in particular has all records, which is large enough
 		p.order.Photos = true
-		for _, far := range v.DistantDevices(func(device record.Key) bool { return statesNeeds[device] }) {
+		for _, far := range peers.DistantDevices(v, func(device record.Key) bool { return statesNeeds[device] }) {
 			p.order.Distant = append(p.order.Distant, []record.ID{far.Holds})
 		}
 	}
@@ -163,7 +164,7 @@ func (f *folder) exported() int {
 }
 
 // findDevices returns the other authorized devices by the names of their files, and the names for removed devices.
-func (f *folder) findDevices(v *desk.View) (readers map[string]record.Key, removed map[string]bool) {
+func (f *folder) findDevices(v *view.View) (readers map[string]record.Key, removed map[string]bool) {
 	readers = map[string]record.Key{}
 	removed = map[string]bool{}
 	if v.State == nil || !v.Joined {

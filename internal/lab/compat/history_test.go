@@ -11,10 +11,18 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/reconcile"
+	"coop/node/command"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/banking/reconcile"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/orders"
+	"coop/node/service/people"
+	"coop/node/service/sales"
+	"coop/node/service/work"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -72,7 +80,7 @@ func writeHistory(t testing.TB, dir string, rules int64) {
 
 // sync waits until both have confirmed the same records. [nodetest.AwaitSame] would encode the whole state each time.
 func (h *foodHistory) sync() {
-	confirmed := func(v *desk.View) [2]int { return [2]int{v.Coop.History().Len(), len(v.State.Pending)} }
+	confirmed := func(v *view.View) [2]int { return [2]int{v.Coop.History().Len(), len(v.State.Pending)} }
 	for end := time.Now().Add(maxWait); time.Now().Before(end); time.Sleep(time.Millisecond) {
 		if hers := nodetest.Ask(h.ana, confirmed); hers[1] == 0 && hers == nodetest.Ask(h.bo, confirmed) {
 			return
@@ -82,7 +90,7 @@ func (h *foodHistory) sync() {
 }
 
 func (h *foodHistory) setUp() {
-	pass := func(cmd wish.Command) { h.ana.Votes(h.ana.Does(cmd), "yes") }
+	pass := func(cmd command.Command) { h.ana.Votes(h.ana.Does(cmd), "yes") }
 	for i := range historyMembers - 2 {
 		h.helped = append(h.helped, fmt.Sprintf("Household %c%c", 'A'+i/10, 'a'+i%10))
 	}
@@ -90,15 +98,15 @@ func (h *foodHistory) setUp() {
 	for i := range historyArticles {
 		list += fmt.Sprintf("Mill,a%d,Organic article %[1]d,1.%02d,7\n", i, i%100)
 	}
-	h.ana.Does(wish.ImportCatalogue{SupplierFile: wish.SupplierFile{File: []byte(list)}})
-	h.ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "oil", Name: "Oil", Price: "4", Add: "5000"}}})
-	pass(wish.ProposeBankAccount{Name: "Bank"})
-	pass(wish.OpenProposal{Title: "Shop", Effects: []string{"storefront:address=https://shop.example.org"}})
-	honey := h.ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Honey"), Price: new("6 euro")}})
-	h.ana.Does(wish.PublishListings{Listings: []string{honey.String()}})
+	h.ana.Does(orders.ImportCatalogue{SupplierFile: orders.SupplierFile{File: []byte(list)}})
+	h.ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Code: "oil", Name: "Oil", Price: "4", Add: "5000"}}})
+	pass(banking.ProposeBankAccount{Name: "Bank"})
+	pass(decide.OpenProposal{Title: "Shop", Effects: []string{"storefront:address=https://shop.example.org"}})
+	honey := h.ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Honey"), Price: new("6 euro")}})
+	h.ana.Does(sales.PublishListings{Listings: []string{honey.String()}})
 	for part := range slices.Chunk(h.helped, member.MaxDeviceless) {
-		pass(wish.ProposeWithoutDevice{Names: part, Helpers: []string{"Ana"},
-			Powers: wish.Powers{Limits: []string{"100000 euro"}}})
+		pass(people.ProposeWithoutDevice{Names: part, Helpers: []string{"Ana"},
+			Powers: people.Powers{Limits: []string{"100000 euro"}}})
 	}
 	nodetest.Decide([]string{"members:Bo", "bylaw:credit-limit/euro=5000"}, h.ana)
 	h.sync()
@@ -108,7 +116,7 @@ func (h *foodHistory) setUp() {
 func (h *foodHistory) importStatement() {
 	file, day := "Date,Amount,Balance,Text\n", h.ana.Now().AddDate(0, 0, -1).Format(time.DateOnly)
 	for _, i := range h.random.Perm(len(h.helped))[:historyMembers/4] {
-		m, _ := desk.FindMember(h.ana.See().State, h.helped[i])
+		m, _ := view.FindMember(h.ana.See().State, h.helped[i])
 		h.balance += 120 + i
 		file += fmt.Sprintf("%s,%d.00,%d.00,%s\n", day, 120+i, h.balance, reconcile.Reference(m.ID))
 	}
@@ -116,8 +124,8 @@ func (h *foodHistory) importStatement() {
 	_, err := api.Call(h.Context(), client, api.BankImportRoute, api.BankImportRequest{File: []byte(file)})
 	check(h, err)
 	h.sync()
-	h.bo.Does(wish.ConfirmBankEntries{Entries: nodetest.Ask(h.bo, func(v *desk.View) (ids []string) {
-		for s := range v.BankSignatures(desk.BankAccounts(v.State)[0].Account) {
+	h.bo.Does(banking.ConfirmBankEntries{Entries: nodetest.Ask(h.bo, func(v *view.View) (ids []string) {
+		for s := range accounts.BankSignatures(v, accounts.BankAccounts(v.State)[0].Account) {
 			ids = append(ids, s.ID.String())
 		}
 		return ids
@@ -126,44 +134,44 @@ func (h *foodHistory) importStatement() {
 }
 
 func (h *foodHistory) order(n int) {
-	id := h.ana.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"},
+	id := h.ana.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Mill"},
 		Title: fmt.Sprint("Week ", n+1), Markup: "5"}).String()
-	basket := func() wish.Command {
-		cmd := wish.FillBasket{Order: id}
+	basket := func() command.Command {
+		cmd := orders.FillBasket{Order: id}
 		for _, i := range h.random.Perm(historyArticles)[:historyLines] {
-			cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: fmt.Sprint("a", i), Count: fmt.Sprint(1 + h.random.IntN(2))})
+			cmd.Lines = append(cmd.Lines, orders.BasketLine{Code: fmt.Sprint("a", i), Count: fmt.Sprint(1 + h.random.IntN(2))})
 		}
 		return cmd
 	}
 	for _, name := range h.helped {
-		h.ana.Does(wish.OnBehalfOf(name, basket()))
+		h.ana.Does(command.OnBehalfOf(name, basket()))
 	}
-	h.ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "a1", Count: "1"}}})
+	h.ana.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "a1", Count: "1"}}})
 	h.sync()
-	h.bo.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "a2", Count: "1"}}})
+	h.bo.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "a2", Count: "1"}}})
 	h.sync()
-	h.ana.Does(wish.CloseOrder{Order: id})
-	h.ana.Does(wish.DeliverOrder{Order: id})
-	h.ana.Does(wish.SettleOrder{Order: id})
+	h.ana.Does(orders.CloseOrder{Order: id})
+	h.ana.Does(orders.DeliverOrder{Order: id})
+	h.ana.Does(orders.SettleOrder{Order: id})
 }
 
 func (h *foodHistory) restOfWeek(n int) {
 	for _, i := range h.random.Perm(len(h.helped))[:3] {
-		h.ana.Does(wish.OnBehalfOf(h.helped[i], wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "oil", Quantity: "1"}}}))
+		h.ana.Does(command.OnBehalfOf(h.helped[i], orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "oil", Quantity: "1"}}}))
 	}
-	h.ana.Does(wish.BookInvoice{Party: "Hall", New: n == 0, Total: "5", Category: new("rent")})
-	sale := h.ana.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: "Honey", Quantity: 1}}}).String()
-	h.ana.Does(wish.CloseSale{Sale: sale, Cancel: true})
-	poll := h.ana.Does(wish.OpenProposal{Title: fmt.Sprint("Question ", n+1)})
+	h.ana.Does(orders.BookInvoice{Party: "Hall", New: n == 0, Total: "5", Category: new("rent")})
+	sale := h.ana.Does(sales.OpenSale{Items: []view.SaleItem{{Product: "Honey", Quantity: 1}}}).String()
+	h.ana.Does(sales.CloseSale{Sale: sale, Cancel: true})
+	poll := h.ana.Does(decide.OpenProposal{Title: fmt.Sprint("Question ", n+1)})
 	h.ana.Votes(poll, "yes")
 	h.bo.Votes(poll, "yes")
 	from, until, _ := strings.Cut(h.ana.Now().Add(time.Hour/2).Format("2006-01-02 15:04,")+
 		h.ana.Now().Add(2*time.Hour).Format("15:04"), ",")
-	shift := h.ana.Does(wish.OpenShift{Title: "Sorting", Start: from, End: until, Points: 2}).String()
+	shift := h.ana.Does(work.OpenShift{Title: "Sorting", Start: from, End: until, Points: 2}).String()
 	h.sync()
-	h.bo.Does(wish.JoinShift{Shift: shift})
+	h.bo.Does(work.JoinShift{Shift: shift})
 	h.sync()
 	h.ana.Sleep(time.Hour)
 	h.bo.Sleep(time.Hour)
-	h.ana.Does(wish.ConfirmShift{Shift: shift, Attended: []string{"Bo"}})
+	h.ana.Does(work.ConfirmShift{Shift: shift, Attended: []string{"Bo"}})
 }

@@ -16,10 +16,11 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/keys"
 	"coop/node/live"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/sync/p2p"
 )
 
@@ -29,9 +30,9 @@ type earlierTyping struct {
 	edits int
 }
 
-func (cmd earlierTyping) Records(*wish.Author) ([]wish.Unsigned, error) {
+func (cmd earlierTyping) Records(*command.Author) ([]command.Unsigned, error) {
 	e := document.Edit{Doc: cmd.draft, Ops: []document.Op{document.Splice("text", 0, 0, "flour, ")}}
-	return slices.Repeat([]wish.Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, cmd.edits), nil
+	return slices.Repeat([]command.Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, cmd.edits), nil
 }
 
 // BenchmarkTargetLiveWriting has two people type for a minute, in a draft of 20,000 characters and 3,000 records, on
@@ -41,7 +42,7 @@ func BenchmarkTargetLiveWriting(b *testing.B) {
 	const typingTime = time.Minute
 	for b.Loop() {
 		houses, draft := shareLongDraft(b)
-		countRecords := func(v *desk.View) int { return v.Coop.History().Len() }
+		countRecords := func(v *view.View) int { return v.Coop.History().Len() }
 		before := nodetest.Ask(houses[2], countRecords)
 		reader := openLive(b, houses[2].Node, draft)
 		typists := []liveEditor{openLive(b, houses[0].Node, draft), openLive(b, houses[1].Node, draft)}
@@ -82,7 +83,7 @@ func BenchmarkTargetLiveWriting(b *testing.B) {
 func shareLongDraft(b *testing.B) ([]*nodetest.House, record.ID) {
 	street, ana, others := nodetest.Willow(b, true, "Bo", "Cleo")
 	houses := append(others, ana)
-	draft := ana.Does(wish.DraftProposal{Title: "Handbook", Text: "\nA: \nB: \n"})
+	draft := ana.Does(decide.DraftProposal{Title: "Handbook", Text: "\nA: \nB: \n"})
 	nodetest.AwaitSame(houses...)
 	for _, h := range houses {
 		street.Part(h)

@@ -12,8 +12,9 @@ import (
 	"coop/internal/lab/dhttest"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/sync/fromhome/reach"
 )
 
@@ -36,7 +37,7 @@ func turnOn(t testing.TB, firstNodes []string, houses ...*nodetest.House) {
 }
 
 func statusOf(h *nodetest.House) reach.Status {
-	return nodetest.Ask(h, func(v *desk.View) reach.Status { return v.FromHome() })
+	return nodetest.Ask(h, func(v *view.View) reach.Status { return v.FromHome() })
 }
 
 func countConnected(s reach.Status) (n int) {
@@ -50,7 +51,7 @@ func countConnected(s reach.Status) (n int) {
 
 func prospectOf(h *nodetest.House, code string) reach.Invitation {
 	invite := must(member.ParseInvite(code))
-	return nodetest.Ask(h, func(v *desk.View) reach.Invitation { return v.FromAfar(invite) })
+	return nodetest.Ask(h, func(v *view.View) reach.Invitation { return v.FromAfar(invite) })
 }
 
 func TestNewcomerJoinsByACodeWithoutAnAddress(t *testing.T) {
@@ -105,8 +106,8 @@ func TestMemberWhoMissedARemovalFindsTheOthers(t *testing.T) {
 	stopBo()
 	stopChi()
 
-	id := ana.Does(wish.OpenProposal{Title: "Chi leaves", Effects: []string{"expel:Chi"}})
-	ana.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+	id := ana.Does(decide.OpenProposal{Title: "Chi leaves", Effects: []string{"expel:Chi"}})
+	ana.Does(decide.Vote{Proposal: id.String(), Option: "yes"})
 	until(t, "Chi is expelled", func() bool { return len(statusOf(ana).Peers) == 1 })
 	stopAna()
 	goHome(t, ana)
@@ -170,12 +171,12 @@ func TestExpelledMemberStopsBeforeTheTellerHasConfirmed(t *testing.T) {
 	bo, chi := rest[0], rest[1]
 	nodetest.Decide([]string{"members:Chi"}, ana)
 	turnOn(t, d.FirstNodes(), bo)
-	id := ana.Does(wish.OpenProposal{Title: "Bo leaves", Effects: []string{"expel:Bo"}})
+	id := ana.Does(decide.OpenProposal{Title: "Bo leaves", Effects: []string{"expel:Bo"}})
 	ana.Votes(id, proposal.Yes)
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(ana)
 	chi.Votes(id, proposal.Yes)
-	bo.Await("he is expelled", func(v *desk.View) bool {
+	bo.Await("he is expelled", func(v *view.View) bool {
 		_, isGone := v.FormerMember()
 		return isGone
 	})
@@ -191,7 +192,7 @@ func TestMemberWhoLeavesStopsOnceSomeoneKnows(t *testing.T) {
 	street.Part(ana)
 	street.Part(bo)
 	turnOn(t, d.FirstNodes(), bo, chi)
-	bo.Does(wish.Leave{Coop: bo.See().State.People.Name})
+	bo.Does(people.Leave{Coop: bo.See().State.People.Name})
 	stopBo := goHome(t, bo)
 	until(t, "Bo looks for the others", func() bool { return statusOf(bo).State == reach.Listed })
 	stopChi := goHome(t, chi)
@@ -211,7 +212,7 @@ func TestWithoutADHTTheUserIsToldOnce(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	turnOn(t, nil, ana) // a test gets no built-in nodes
 	goHome(t, ana)
-	isSilent := func(e desk.Event) bool { return e.What.Code == "from-home/silent" }
+	isSilent := func(e view.Event) bool { return e.What.Code == "from-home/silent" }
 	until(t, "Ana is told", func() bool { return slices.ContainsFunc(ana.See().Events, isSilent) })
 	if s := statusOf(ana); s.State != reach.Silent || s.DHTBytes != 0 {
 		t.Errorf("the state is %q, after %d bytes", s.State, s.DHTBytes)

@@ -15,9 +15,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/sync/fromhome/reach"
 	"coop/sync/p2p"
 )
@@ -76,7 +76,7 @@ func runNode(dir string) {
 	defer network.Stop()
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		var r report
-		check(n.Read(ctx, func(v *desk.View) { r.Status = v.FromHome() }))
+		check(n.Read(ctx, func(v *view.View) { r.Status = v.FromHome() }))
 		switch lines.Text() {
 		case "home":
 			check(n.SetFromHome(ctx, reach.Choice{On: true, Home: new(true)}))

@@ -15,7 +15,7 @@ import (
 	"coop/internal/lab/internet"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/fromhome/reach"
 )
 
@@ -40,7 +40,7 @@ func foundCoop(t testing.TB, dht *internet.DHT, size, withSwitch int) (all []*co
 		houses = append(houses, h)
 	}
 	nodetest.AwaitSame(houses...)
-	houses[0].Await("all have the records", func(v *desk.View) bool { return len(v.Others.Shared) == size-1 })
+	houses[0].Await("all have the records", func(v *view.View) bool { return len(v.Others.Shared) == size-1 })
 	turnOn(t, dht.Nodes[:2], houses[:withSwitch]...)
 	for _, h := range houses {
 		all = append(all, &computer{t: t, dir: h.DataDir.Dir(), device: h.DataDir.Device().Public()})

@@ -5,8 +5,8 @@ import (
 	"math/rand/v2"
 
 	"coop/crdt/rules/attachment"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 )
 
 // PDF returns size incompressible bytes that start like a PDF. Different sizes share no blob.
@@ -18,17 +18,17 @@ func PDF(size int) []byte {
 }
 
 // Uploads stores a file, and returns it with the part of a command that attaches it.
-func (h *House) Uploads(name string, data []byte) (attachment.File, wish.Attached) {
+func (h *House) Uploads(name string, data []byte) (attachment.File, payments.Attached) {
 	h.t.Helper()
 	f, err := h.AddAttachment(name, bytes.NewReader(data))
 	if err != nil {
 		h.t.Fatal(err)
 	}
-	return f, wish.Attached{Attachments: &[]string{f.String()}}
+	return f, payments.Attached{Attachments: &[]string{f.String()}}
 }
 
 // AwaitFile waits until the house has all of an attached file. It does not request it.
 func (h *House) AwaitFile(f attachment.File) {
 	h.t.Helper()
-	h.Await(f.Name, func(v *desk.View) bool { return v.HasAttachment(f) })
+	h.Await(f.Name, func(v *view.View) bool { return v.HasAttachment(f) })
 }

@@ -3,7 +3,7 @@ package nodetest
 import (
 	"time"
 
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // Expel has the voters expel a member, and lets the hearing pass on their clocks. The tellers must be among them.
@@ -14,7 +14,7 @@ func Expel(name string, voters ...*House) {
 		h.Sleep(31 * 24 * time.Hour)
 	}
 	for _, h := range voters {
-		h.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+		h.Await("the result", func(v *view.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	}
 	AwaitSame(voters...)
 }

@@ -6,8 +6,9 @@ import (
 	"strings"
 
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/peers"
+	"coop/node/service/people"
+	"coop/node/view"
 )
 
 // fullNames have spaces, accents and apostrophes, and the first two share a first name.
@@ -42,12 +43,12 @@ func WithFullNames(h *House, run func(renamed map[string]string)) {
 // rename changes the user's name and waits until some houses show it. It reports false if that is refused.
 func (h *House) rename(name string, houses []*House) bool {
 	h.t.Helper()
-	id, confirms := h.See().Me.ID, Ask(h, (*desk.View).Reachable)
-	if _, err := h.Do(context.Background(), wish.Rename{Name: name}); err != nil {
+	id, confirms := h.See().Me.ID, Ask(h, peers.Reachable)
+	if _, err := h.Do(context.Background(), people.Rename{Name: name}); err != nil {
 		return false
 	}
 	for _, o := range houses {
-		o.Await("the name "+name, func(v *desk.View) bool {
+		o.Await("the name "+name, func(v *view.View) bool {
 			shown, _ := v.State.People.Members.Get(id)
 			confirmed, _ := v.State.Committed.People.Members.Get(id)
 			return shown.Name == name && (confirmed.Name == name || !confirms)
@@ -59,7 +60,7 @@ func (h *House) rename(name string, houses []*House) bool {
 // connected returns h and, by name, the houses that are in sync with it. It is empty unless h has joined.
 func (h *House) connected() (all []*House) {
 	joined := func(o *House) (is bool) {
-		_ = o.Read(context.Background(), func(v *desk.View) { is = Joined(v) && v.Broken == nil }) // it may be closed
+		_ = o.Read(context.Background(), func(v *view.View) { is = Joined(v) && v.Broken == nil }) // it may be closed
 		return is
 	}
 	if !joined(h) {

@@ -21,10 +21,10 @@ import (
 	"coop/internal/lab/machine"
 	"coop/node"
 	"coop/node/crosscheck"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/sync/wire"
 )
 
@@ -256,12 +256,12 @@ func (h *House) Sleep(d time.Duration) {
 		h.street.connect(h.port, e.other.port)
 	}
 	if before > 0 {
-		h.Await("those who were there before", func(v *desk.View) bool { return countLive(v) >= before })
+		h.Await("those who were there before", func(v *view.View) bool { return countLive(v) >= before })
 	}
 }
 
 // countLive returns the number of peers with which a node exchanges records.
-func countLive(v *desk.View) (n int) {
+func countLive(v *view.View) (n int) {
 	for _, p := range v.Peers {
 		if p.Live {
 			n++
@@ -272,16 +272,16 @@ func countLive(v *desk.View) (n int) {
 
 // See returns the node's view without Coop and Load, which belong to the event
 // loop. Use [Ask] for those.
-func (h *House) See() *desk.View {
+func (h *House) See() *view.View {
 	h.t.Helper()
-	seen := Ask(h, func(v *desk.View) *desk.View { return v })
+	seen := Ask(h, func(v *view.View) *view.View { return v })
 	seen.Coop, seen.Load = nil, nil
 	return seen
 }
 
 // Await waits until the node's view satisfies is, and fails the test after a
 // timeout.
-func (h *House) Await(what string, is func(*desk.View) bool) *desk.View {
+func (h *House) Await(what string, is func(*view.View) bool) *view.View {
 	h.t.Helper()
 	for end := time.Now().Add(maxWait); ; time.Sleep(5 * time.Millisecond) {
 		v := h.See()
@@ -313,7 +313,7 @@ func AwaitSame(houses ...*House) {
 
 // describe summarizes what a house holds, for a failure message.
 func (h *House) describe() string {
-	v := Ask(h, func(v *desk.View) string {
+	v := Ask(h, func(v *view.View) string {
 		all := v.Coop.History()
 		return fmt.Sprintf("%d records, tips %v, state %v, order %d, pending %v, %d peers", all.Len(), all.Tips(),
 			v.State.Digest(), v.State.Order, v.State.Pending, len(v.Peers))
@@ -322,7 +322,7 @@ func (h *House) describe() string {
 }
 
 func same(houses []*House) bool {
-	var views []*desk.View
+	var views []*view.View
 	for _, h := range houses {
 		v := h.See()
 		if v.State == nil || len(v.State.Pending) > 0 {
@@ -331,7 +331,7 @@ func same(houses []*House) bool {
 		views = append(views, v)
 	}
 	first := views[0].State.Digest() // last, because it encodes the whole state
-	return !slices.ContainsFunc(views[1:], func(v *desk.View) bool { return v.State.Digest() != first })
+	return !slices.ContainsFunc(views[1:], func(v *view.View) bool { return v.State.Digest() != first })
 }
 
 // RunDir gives the test process its own runtime directory for marker witnesses.

@@ -6,13 +6,13 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/node"
+	"coop/node/command"
 	"coop/node/start"
-	"coop/node/wish"
 )
 
 // AsEarlierRelease returns a command that does what w does, also in a co-op that must upgrade. It sets up what an
 // earlier release would have signed there.
-func AsEarlierRelease(cmd wish.Command) wish.Command { return wish.Upkeep(cmd.Records) }
+func AsEarlierRelease(cmd command.Command) command.Command { return command.Upkeep(cmd.Records) }
 
 // OnRules sets up a co-op on a version of the rules, with the unit euro. Ana has founded it and is its teller, and
 // the others are members. All houses are connected and in sync.
@@ -36,8 +36,8 @@ func InviteAsEarlierRelease(t testing.TB, n *node.Node, inviter string) string {
 	}
 	code.Member = record.ID{}
 	body := member.NewInvite(code.Key().Public(), 1, code.Expires, false)
-	invite := wish.Unsigned{Kind: member.KindInvite, Body: body}
-	sign := wish.Upkeep(func(*wish.Author) ([]wish.Unsigned, error) { return []wish.Unsigned{invite}, nil })
+	invite := command.Unsigned{Kind: member.KindInvite, Body: body}
+	sign := command.Upkeep(func(*command.Author) ([]command.Unsigned, error) { return []command.Unsigned{invite}, nil })
 	if _, err := n.Do(t.Context(), sign); err != nil {
 		t.Fatal(err)
 	}

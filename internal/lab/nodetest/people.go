@@ -11,8 +11,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/node"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // Willow sets up a co-op with the units hour and euro, founded by Ana. The
@@ -40,22 +41,22 @@ func (h *House) gather(street *Street, members bool, others []string) []*House {
 	}
 	street.Meet(all...)
 	if members && len(others) > 0 {
-		admit := wish.OpenProposal{Title: "Members", Effects: []string{"members:" + strings.Join(others, ",")}}
+		admit := decide.OpenProposal{Title: "Members", Effects: []string{"members:" + strings.Join(others, ",")}}
 		id := h.Does(AsEarlierRelease(admit))
-		h.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+		h.Does(decide.Vote{Proposal: id.String(), Option: "yes"})
 	}
 	AwaitSame(all...)
 	return all[1:]
 }
 
 // Joined reports whether a node has joined its co-op.
-func Joined(v *desk.View) bool { return v.Joined && v.Me.ID != record.ID{} }
+func Joined(v *view.View) bool { return v.Joined && v.Me.ID != record.ID{} }
 
 // Decide passes a proposal with effects: the first voter opens it, and all vote
 // yes.
 func Decide(effects []string, voters ...*House) {
 	voters[0].t.Helper()
-	id := voters[0].Does(wish.OpenProposal{Title: "Let us", Effects: effects})
+	id := voters[0].Does(decide.OpenProposal{Title: "Let us", Effects: effects})
 	for _, h := range voters {
 		h.Votes(id, proposal.Yes)
 	}
@@ -65,13 +66,13 @@ func Decide(effects []string, voters ...*House) {
 // Votes waits for the proposal to arrive and votes on it.
 func (h *House) Votes(id record.ID, option proposal.Option) {
 	h.t.Helper()
-	h.Await("the proposal", func(v *desk.View) bool { return v.State.Proposals.Proposals.Has(id) })
-	h.Does(wish.Vote{Proposal: id.String(), Option: string(option)})
+	h.Await("the proposal", func(v *view.View) bool { return v.State.Proposals.Proposals.Has(id) })
+	h.Does(decide.Vote{Proposal: id.String(), Option: string(option)})
 }
 
 // Does executes a command, fails the test if it is rejected, and returns the ID
 // of its last record.
-func (h *House) Does(cmd wish.Command) record.ID {
+func (h *House) Does(cmd command.Command) record.ID {
 	h.t.Helper()
 	ids, err := h.Do(context.Background(), cmd)
 	if err != nil || len(ids) == 0 {
@@ -81,7 +82,7 @@ func (h *House) Does(cmd wish.Command) record.ID {
 }
 
 // Refuses fails the test unless the command is rejected; see [Refuse].
-func (h *House) Refuses(cmd wish.Command, code string, says ...string) {
+func (h *House) Refuses(cmd command.Command, code string, says ...string) {
 	h.t.Helper()
 	_, err := h.Do(context.Background(), cmd)
 	Refuse(h.t, err, code, says...)
@@ -136,9 +137,9 @@ func (h *House) code(i node.Invited, err error) string {
 func (h *House) Phrase() string { return h.DataDir.Secrets().Words }
 
 // Ask runs a query in the event loop of h's node and returns its result.
-func Ask[T any](h *House, what func(*desk.View) T) (answer T) {
+func Ask[T any](h *House, what func(*view.View) T) (answer T) {
 	h.t.Helper()
-	if err := h.Read(context.Background(), func(v *desk.View) { answer = what(v) }); err != nil {
+	if err := h.Read(context.Background(), func(v *view.View) { answer = what(v) }); err != nil {
 		h.t.Fatal(err)
 	}
 	return answer
@@ -183,7 +184,7 @@ func (h *House) Whose(a reason.Arg) string {
 			id = device.Member
 		}
 		if one.Kind != reason.KindList {
-			names = append(names, desk.NameOf(s, id))
+			names = append(names, view.NameOf(s, id))
 		}
 	}
 	return strings.Join(names, " ")
@@ -192,7 +193,7 @@ func (h *House) Whose(a reason.Arg) string {
 // Whom returns the ID of the member called name, as a form would submit it.
 func (h *House) Whom(name string) string {
 	h.t.Helper()
-	m, err := desk.FindMember(h.See().State, name)
+	m, err := view.FindMember(h.See().State, name)
 	if err != nil {
 		h.t.Fatal(err)
 	}

@@ -8,8 +8,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 )
 
 // Picture returns a PNG of 640 × 480 pixels in one colour.
@@ -34,14 +34,14 @@ func (h *House) Offers(title string, pictures ...[]byte) (id record.ID, photos [
 		photos, names = append(photos, p), append(names, p.String())
 	}
 	offer := string(listing.Offer)
-	return h.Does(wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title, Photos: &names}}), photos
+	return h.Does(market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title, Photos: &names}}), photos
 }
 
 // AwaitPhotos waits until all renditions are stored if here is set, and
 // otherwise until none is.
 func (h *House) AwaitPhotos(here bool, ids ...record.ID) {
 	h.t.Helper()
-	h.Await(map[bool]string{true: "photos", false: "no photos any more"}[here], func(v *desk.View) bool {
+	h.Await(map[bool]string{true: "photos", false: "no photos any more"}[here], func(v *view.View) bool {
 		for _, id := range ids {
 			if v.HasPhoto(id) != here {
 				return false

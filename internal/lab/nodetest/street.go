@@ -14,7 +14,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
@@ -91,10 +91,10 @@ func (s *Street) Part(h *House) {
 	for _, e := range ends {
 		e.cut()
 	}
-	h.Await("its peers have been told", func(*desk.View) bool {
+	h.Await("its peers have been told", func(*view.View) bool {
 		return !slices.ContainsFunc(ends, func(e *end) bool { return e.isListed() || e.other.isListed() })
 	})
-	h.Await("nobody is connected", func(v *desk.View) bool { return len(v.Peers) == 0 })
+	h.Await("nobody is connected", func(v *view.View) bool { return len(v.Peers) == 0 })
 }
 
 func (s *Street) connect(a, b *port) {

@@ -16,8 +16,11 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -80,7 +83,7 @@ func (d *DryRun) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // commandAt returns the type of the command that is posted to a path, or nil.
 func commandAt(path string) reflect.Type {
 	if path == api.OpenOrderRoute.Path {
-		return reflect.TypeFor[wish.OpenOrder]()
+		return reflect.TypeFor[orders.OpenOrder]()
 	}
 	for _, row := range api.Commands {
 		if path == "do/"+row.Name {
@@ -90,26 +93,26 @@ func commandAt(path string) reflect.Type {
 	return nil
 }
 
-func (d *DryRun) read(command reflect.Type, r *http.Request) (all []wish.Unsigned, err error) {
-	value := reflect.New(command)
+func (d *DryRun) read(cmd reflect.Type, r *http.Request) (all []command.Unsigned, err error) {
+	value := reflect.New(cmd)
 	if err := json.NewDecoder(r.Body).Decode(value.Interface()); err != nil {
 		return nil, err
 	}
-	if sale, ok := value.Interface().(*wish.OpenSale); ok {
+	if sale, ok := value.Interface().(*sales.OpenSale); ok {
 		sale.Source = record.ID{1}.String() // it would be random
 	}
 	owner, err := url.PathUnescape(r.Header.Get(api.BehalfHeader))
 	if err != nil {
 		return nil, err
 	}
-	unread := d.house.Node.Read(r.Context(), func(view *desk.View) {
+	unread := d.house.Node.Read(r.Context(), func(view *view.View) {
 		view.Now = d.now
-		author := &wish.Author{
-			View: view, Effects: wish.AllEffects, Key: d.house.DataDir.Device(), Held: func(record.ID) int64 {
+		author := &command.Author{
+			View: view, Effects: service.AllEffects, Key: d.house.DataDir.Device(), Held: func(record.ID) int64 {
 				return 0
 			},
 		}
-		all, err = wish.OnBehalfOf(owner, value.Elem().Interface().(wish.Command)).Records(author)
+		all, err = command.OnBehalfOf(owner, value.Elem().Interface().(command.Command)).Records(author)
 	})
 	return all, cmp.Or(unread, err)
 }

@@ -11,7 +11,7 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/coop"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // Unreadable is not a value of any kind.
@@ -67,7 +67,7 @@ func Spellings(t testing.TB, s *coop.State, kind, value string) []string {
 	case "id":
 		return []string{loosely(value[:8])}
 	case "person": // or another account
-		id, err := desk.FindAccount(s, value)
+		id, err := view.FindAccount(s, value)
 		must(err)
 		return []string{loosely(value), id.String(), loosely(id.String()[:8])}
 	}

@@ -8,13 +8,13 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 )
 
 // keepBasket stores changes to a basket, together with those that already wait.
-func (b *Box) keepBasket(v *desk.View, cmd wish.FillBasket) (kept bool, err error) {
-	o, err := desk.FindOrder(v.State, cmd.Order)
+func (b *Box) keepBasket(v *view.View, cmd orders.FillBasket) (kept bool, err error) {
+	o, err := orders.FindOrder(v.State, cmd.Order)
 	if err != nil {
 		return false, err
 	}
@@ -50,14 +50,14 @@ func (e *Entry) extend(earlier Entry) {
 	e.Previous = earlier.Previous
 	changed := e.Basket.Lines
 	isChanged := func(code string) bool {
-		return slices.ContainsFunc(changed, func(l wish.BasketLine) bool { return l.Code == code })
+		return slices.ContainsFunc(changed, func(l orders.BasketLine) bool { return l.Code == code })
 	}
 	for code, terms := range earlier.Articles {
 		if !isChanged(code) {
 			e.Articles[code] = terms
 		}
 	}
-	unchanged := slices.DeleteFunc(slices.Clone(earlier.Basket.Lines), func(l wish.BasketLine) bool {
+	unchanged := slices.DeleteFunc(slices.Clone(earlier.Basket.Lines), func(l orders.BasketLine) bool {
 		return isChanged(l.Code)
 	})
 	e.Basket.Lines = append(unchanged, changed...)
@@ -66,7 +66,7 @@ func (e *Entry) extend(earlier Entry) {
 }
 
 // checkBasket returns the reason why a basket must not be signed without asking, or nil.
-func (e Entry) checkBasket(v *desk.View) error {
+func (e Entry) checkBasket(v *view.View) error {
 	o, _ := v.State.Orders.Orders.Get(e.About)
 	switch {
 	case e.TooLate(v):
@@ -86,16 +86,16 @@ func (e Entry) checkBasket(v *desk.View) error {
 
 // takesBasket reports whether an order is open, and its deadline is still ahead. It goes by the clock even if that is
 // in doubt, as it is on a phone that was not opened for days.
-func takesBasket(v *desk.View, id record.ID) bool {
+func takesBasket(v *view.View, id record.ID) bool {
 	o, found := v.State.Orders.Orders.Get(id)
 	overdue := o.ClosesAt != 0 && v.Now.UnixMilli() > o.ClosesAt
 	return found && o.Status == order.Open && !overdue
 }
 
-func basketTerms(v *desk.View) string { return fmt.Sprint(order.Margin(v.State.People)) }
+func basketTerms(v *view.View) string { return fmt.Sprint(order.Margin(v.State.People)) }
 
-func articleTerms(v *desk.View, o order.Order, code string) string {
-	a, offered := desk.OfferedArticle(v.State, o, code)
+func articleTerms(v *view.View, o order.Order, code string) string {
+	a, offered := orders.OfferedArticle(v.State, o, code)
 	if !offered {
 		return "not offered"
 	}
@@ -104,7 +104,7 @@ func articleTerms(v *desk.View, o order.Order, code string) string {
 
 // savedBasket describes the lines of a basket. It names articles by their codes, because their numbers depend on the
 // order of acts that may still be pending.
-func savedBasket(v *desk.View, o order.Order, account record.ID) string {
+func savedBasket(v *view.View, o order.Order, account record.ID) string {
 	basket, _ := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: account})
 	articles := v.State.Orders.Articles(o)
 	var lines []string

@@ -3,8 +3,10 @@ package outbox
 import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/view"
 )
 
 // An Entry is a basket or a vote that has not been signed. Later versions of the program read its JSON.
@@ -14,8 +16,8 @@ type Entry struct {
 	Helped  bool      `json:"helped,omitempty"` // whether that is someone whom the user helps
 
 	// Exactly one of the two commands is set.
-	Basket *wish.FillBasket `json:"basket,omitempty"`
-	Vote   *wish.CastBallot `json:"vote,omitempty"`
+	Basket *orders.FillBasket `json:"basket,omitempty"`
+	Vote   *decide.CastBallot `json:"vote,omitempty"`
 
 	Form string `json:"form,omitempty"` // what a page needs to fill in the ballot again
 
@@ -39,7 +41,7 @@ func (e Entry) Owner() string {
 }
 
 // TooLate reports whether the order or the vote has ended, so that there is no point in sending the entry again.
-func (e Entry) TooLate(v *desk.View) bool {
+func (e Entry) TooLate(v *view.View) bool {
 	if e.Basket != nil {
 		return !takesBasket(v, e.About)
 	}
@@ -50,21 +52,21 @@ func (e Entry) concerns(about, account record.ID) bool {
 	return e.About == about && e.Account == account
 }
 
-func (e Entry) command() wish.Command {
+func (e Entry) command() command.Command {
 	if e.Basket != nil {
-		return wish.OnBehalfOf(e.Owner(), *e.Basket)
+		return command.OnBehalfOf(e.Owner(), *e.Basket)
 	}
-	return wish.OnBehalfOf(e.Owner(), *e.Vote)
+	return command.OnBehalfOf(e.Owner(), *e.Vote)
 }
 
 // newEntry returns an entry for the account that d shows.
-func newEntry(v *desk.View, about record.ID) Entry {
+func newEntry(v *view.View, about record.ID) Entry {
 	return Entry{About: about, Account: v.Me.ID, Helped: v.Me.ID != v.Own().Me.ID}
 }
 
 // whileUnchanged returns the entry's command, which is refused if the user might not give it now.
-func (e Entry) whileUnchanged() wish.Upkeep {
-	return func(a *wish.Author) ([]wish.Unsigned, error) {
+func (e Entry) whileUnchanged() command.Upkeep {
+	return func(a *command.Author) ([]command.Unsigned, error) {
 		check := e.checkVote
 		if e.Basket != nil {
 			check = e.checkBasket

@@ -14,19 +14,22 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 // smallName is the small value that holds the entries, as JSON.
 const smallName = "outbox"
 
-// startCheck is the code of [desk.Local.Broken] while commands are kept.
+// startCheck is the code of [view.Local.Broken] while commands are kept.
 const startCheck = "home/unasked"
 
 // A Loop runs a function with a view in the node's event loop, and returns when it has ended.
-type Loop func(context.Context, func(*desk.View) error) error
+type Loop func(context.Context, func(*view.View) error) error
 
 // A Box holds at most one [Entry] for each proposal, and for each order and account. Methods without a context must
 // be called from the node's event loop.
@@ -74,8 +77,8 @@ func (b *Box) Find(about, account record.ID) (Entry, bool) {
 //
 // A vote replaces a waiting one. The lines of a basket are added to those that wait, and if that undoes them all,
 // nothing is left to send.
-func (b *Box) Keep(ctx context.Context, owner string, cmd wish.Command, form string) (kept bool, err error) {
-	err = b.do(ctx, func(own *desk.View) error {
+func (b *Box) Keep(ctx context.Context, owner string, cmd command.Command, form string) (kept bool, err error) {
+	err = b.do(ctx, func(own *view.View) error {
 		if own.Broken == nil || own.Broken.Code != startCheck {
 			return nil
 		}
@@ -84,9 +87,9 @@ func (b *Box) Keep(ctx context.Context, owner string, cmd wish.Command, form str
 			return err
 		}
 		switch cmd := cmd.(type) {
-		case wish.FillBasket:
+		case orders.FillBasket:
 			kept, err = b.keepBasket(v, cmd)
-		case wish.CastBallot:
+		case decide.CastBallot:
 			kept, err = b.keepVote(v, cmd, form)
 		}
 		return err
@@ -95,8 +98,8 @@ func (b *Box) Keep(ctx context.Context, owner string, cmd wish.Command, form str
 }
 
 // add stores an entry in place of an earlier one, if the rules allow its command.
-func (b *Box) add(v *desk.View, e Entry) error {
-	author := wish.NewAuthor(v.Own()) // these commands need no key until they are signed
+func (b *Box) add(v *view.View, e Entry) error {
+	author := service.NewAuthor(v.Own()) // these commands need no key until they are signed
 	if _, err := author.Permitted(e.command()); err != nil {
 		return err
 	}
@@ -105,7 +108,7 @@ func (b *Box) add(v *desk.View, e Entry) error {
 
 // Discard removes the entry for a proposal or an order if it was refused. The argument owner is as for [Box.Keep].
 func (b *Box) Discard(ctx context.Context, owner string, about record.ID) error {
-	return b.do(ctx, func(v *desk.View) error {
+	return b.do(ctx, func(v *view.View) error {
 		account, err := v.FindPerson(owner) // the user may no longer be their helper
 		if err != nil {
 			return err
@@ -122,7 +125,7 @@ func (b *Box) Waits() bool { return slices.ContainsFunc(b.entries, Entry.Waits) 
 
 // Sign passes the waiting commands to execute. Each first checks that its terms still hold. The caller must then
 // commit the new records before it handles another input.
-func (b *Box) Sign(execute func(wish.Command) ([]record.ID, error)) error {
+func (b *Box) Sign(execute func(command.Command) ([]record.ID, error)) error {
 	var refused []Entry
 	for _, e := range b.entries {
 		if e.Waits() {

@@ -7,13 +7,13 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 )
 
 // keepVote stores a vote, unless it is secret: nothing may remember the choices of a secret ballot.
-func (b *Box) keepVote(v *desk.View, cmd wish.CastBallot, form string) (kept bool, err error) {
-	p, err := desk.FindProposal(v.State, cmd.Proposal)
+func (b *Box) keepVote(v *view.View, cmd decide.CastBallot, form string) (kept bool, err error) {
+	p, err := view.FindProposal(v.State, cmd.Proposal)
 	if err != nil {
 		return false, err
 	}
@@ -30,7 +30,7 @@ func (b *Box) keepVote(v *desk.View, cmd wish.CastBallot, form string) (kept boo
 }
 
 // checkVote returns the reason why a vote must not be signed without asking, or nil.
-func (e Entry) checkVote(v *desk.View) error {
+func (e Entry) checkVote(v *view.View) error {
 	switch {
 	case latestVote(v, e.About, e.Account) != e.Previous:
 		return reason.New("outbox/voted")
@@ -43,7 +43,7 @@ func (e Entry) checkVote(v *desk.View) error {
 }
 
 // takesVote reports whether the deadline of a poll is still ahead, and a vote would be counted.
-func takesVote(v *desk.View, id, voter record.ID) bool {
+func takesVote(v *view.View, id, voter record.ID) bool {
 	p, _ := v.State.Proposals.Proposals.Get(id)
 	if p.TimeOver(v.Now.UnixMilli()) {
 		return false
@@ -51,16 +51,16 @@ func takesVote(v *desk.View, id, voter record.ID) bool {
 	if poll := v.State.Proposals.PollOf(id); poll.BoardItem(p) && v.State.Proposals.AfterConclusion(p, poll, voter) {
 		return false // a yes would now be a final signature, under a result that its voter has not seen
 	}
-	_, mayAdd := v.AddedVotes(id)
+	_, mayAdd := decide.AddedVotes(v, id)
 	return v.State.Proposals.AcceptsVotes(id) || slices.Contains(mayAdd, voter)
 }
 
-func pollTerms(v *desk.View, id record.ID) string {
+func pollTerms(v *view.View, id record.ID) string {
 	return fmt.Sprintf("%s %d", v.State.Fingerprint(id), v.State.Proposals.PollOf(id).Revision)
 }
 
 // latestVote returns the ID of a voter's latest vote, whether or not it counts, or "" if they have none.
-func latestVote(v *desk.View, id, voter record.ID) string {
+func latestVote(v *view.View, id, voter record.ID) string {
 	ballot, _ := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: id, Voter: voter})
 	if len(ballot.Votes) == 0 {
 		return ""

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -26,7 +26,7 @@ costs also renews the allowance.`,
 		cli.SignCmd(t, &cobra.Command{
 			Use: "approve [ID...]", Short: "Approve costs, as a second signer",
 			Example: "coop allowance approve --spent",
-		}, func(cmd *wish.ApproveCosts, in *cli.Inputs) {
+		}, func(cmd *orders.ApproveCosts, in *cli.Inputs) {
 			in.Remaining(&cmd.Costs, 0)
 			in.BoolVar(&cmd.Spent, "spent", false, "approve every cost that was within an allowance")
 			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
@@ -39,7 +39,7 @@ costs also renews the allowance.`,
 		}, "costs approved"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID", Short: "Decline a cost that is waiting, or take back your own",
-		}, func(cmd *wish.DeclineCost, in *cli.Inputs) {
+		}, func(cmd *orders.DeclineCost, in *cli.Inputs) {
 			in.Required(&cmd.Cost)
 			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 		}, "cost declined"),

@@ -13,7 +13,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -46,7 +46,7 @@ func attachmentAddCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), wish.Attach{To: a[0], Attached: attached}, "files attached")
+			return t.Sign(c.Context(), payments.Attach{To: a[0], Attached: attached}, "files attached")
 		},
 	}
 	f.addDescription(c)

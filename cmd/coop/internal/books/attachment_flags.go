@@ -13,7 +13,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/attachment"
 	"coop/node"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -40,7 +40,7 @@ func (f *attachmentFlags) addFiles(c *cobra.Command) {
 }
 
 // read stores the new files on the node and returns what the flags change. was is what is being corrected, or nil.
-func (f *attachmentFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w wish.Attached, err error) {
+func (f *attachmentFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w payments.Attached, err error) {
 	w.Description = cli.IfGiven(c, "description", f.description)
 	if len(f.attach)+len(f.detach) == 0 {
 		return w, nil

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/api"
 )
 
@@ -21,7 +21,7 @@ func addBankCommands(t *cli.Terminal, root *cobra.Command) {
 		bankDiscardCmd(t), bankTopUpCmd(t), bankPayoutCmd(t), bankDueCmd(t), bankUnpaidCmd(t),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID", Short: "Return a requested payout to the member's balance",
-		}, func(cmd *wish.DeclinePayout, in *cli.Inputs) { in.Required(&cmd.Payout) }, "payout declined"),
+		}, func(cmd *banking.DeclinePayout, in *cli.Inputs) { in.Required(&cmd.Payout) }, "payout declined"),
 	)
 	root.AddCommand(c)
 }
@@ -53,7 +53,7 @@ func printBankAccounts(t *cli.Terminal, out api.BankResponse) {
 }
 
 func bankAddCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ProposeBankAccount
+	var cmd banking.ProposeBankAccount
 	c := &cobra.Command{
 		Use: "add NAME [--iban IBAN | --cash]", Short: "Propose a bank account or cash box, or new bank details",
 		Args: cli.Args(cobra.ExactArgs(1)), Example: `coop bank add Current --iban "DE89 3704 0044 0532 0130 00"`,
@@ -98,7 +98,7 @@ func printTopUp(t *cli.Terminal, out api.TopUpResponse) {
 func bankPayoutCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "payout AMOUNT", Short: "Ask for some of your balance to be paid out",
-	}, func(cmd *wish.RequestPayout, in *cli.Inputs) {
+	}, func(cmd *banking.RequestPayout, in *cli.Inputs) {
 		in.Required(&cmd.Amount)
 		in.StringVar(&cmd.Unit, "unit", "", "currency (default: that of the bank account)")
 	}, "payout requested, and taken from your balance")

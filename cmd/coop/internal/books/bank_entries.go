@@ -9,7 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -152,7 +153,7 @@ func bankStatus(t *cli.Terminal, status string) string {
 }
 
 func bankEnterCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.EnterBankLine
+	var cmd banking.EnterBankLine
 	var from, to string
 	var purpose purposeFlags
 	c := &cobra.Command{
@@ -191,7 +192,7 @@ func bankBalanceCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "reconcile BALANCE", Short: "Sign a counted or stated balance, to compare it with the entries",
 		Example: "coop bank reconcile 182.50 --account Till",
-	}, func(cmd *wish.StateBankBalance, in *cli.Inputs) {
+	}, func(cmd *banking.StateBankBalance, in *cli.Inputs) {
 		in.Required(&cmd.Balance)
 		bankAccountFlag(in.Cmd, &cmd.Account)
 		bankDayFlag(in.Cmd, &cmd.Day)
@@ -214,7 +215,7 @@ func bankConfirmCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), wish.ConfirmBankEntries{Entries: ids}, "entries confirmed")
+			return t.Sign(c.Context(), banking.ConfirmBankEntries{Entries: ids}, "entries confirmed")
 		},
 	}
 	bankAccountFlag(c, &account)
@@ -274,7 +275,7 @@ func bankAssignCmd(t *cli.Terminal) *cobra.Command {
 					return err
 				}
 			}
-			cmd := wish.AssignBankEntry{Entry: a[0], Other: a[1], Part: part}
+			cmd := banking.AssignBankEntry{Entry: a[0], Other: a[1], Part: part}
 			if cmd.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
 				return err
 			}
@@ -287,7 +288,7 @@ func bankAssignCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func bankSplitCmd(t *cli.Terminal) *cobra.Command {
-	var file wish.BatchFile
+	var file payments.BatchFile
 	c := &cobra.Command{
 		Use: "split ID FILE", Short: "Divide a waiting or unidentified entry among several people",
 		Long: "The file has the columns name and amount. Each row becomes an entry of its own, as does any rest.",
@@ -296,7 +297,7 @@ func bankSplitCmd(t *cli.Terminal) *cobra.Command {
 			if err := (&batchFlags{path: a[1]}).read(t, &file); err != nil {
 				return err
 			}
-			cmd := wish.AssignBankEntry{Entry: a[0], Among: &file}
+			cmd := banking.AssignBankEntry{Entry: a[0], Among: &file}
 			return signEntry(t, c.Context(), cmd, t.Tr("new account signed. It applies once a second person agrees"))
 		},
 	}
@@ -306,5 +307,5 @@ func bankSplitCmd(t *cli.Terminal) *cobra.Command {
 
 func bankDiscardCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{Use: "discard ID...", Short: "Remove waiting entries that are wrong"},
-		func(cmd *wish.DiscardBankEntries, in *cli.Inputs) { in.Remaining(&cmd.Entries, 1) }, "entries discarded")
+		func(cmd *banking.DiscardBankEntries, in *cli.Inputs) { in.Remaining(&cmd.Entries, 1) }, "entries discarded")
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
@@ -102,7 +102,7 @@ func warnOfEntries(t *cli.Terminal, out api.BankEntriesResponse) {
 }
 
 // signEntry signs a command about an entry, and then warns of those that may count twice.
-func signEntry(t *cli.Terminal, ctx context.Context, cmd wish.Command, done string) error {
+func signEntry(t *cli.Terminal, ctx context.Context, cmd command.Command, done string) error {
 	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
 		made, err := client.Do(ctx, cmd)
 		if err != nil {

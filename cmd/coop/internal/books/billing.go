@@ -7,7 +7,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/billing"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -21,10 +22,10 @@ func billingCmd(t *cli.Terminal) *cobra.Command {
 		}, func(q *api.InvoiceDraftsRequest, in *cli.Inputs) { bindThrough(in, &q.Through) }),
 		issueInvoiceCmd(t),
 		cli.Declare(t, &cobra.Command{Use: "issue-all", Short: "Issue all drafts that are ready"},
-			func(cmd *wish.IssueInvoices, in *cli.Inputs) {
+			func(cmd *billing.IssueInvoices, in *cli.Inputs) {
 				bindThrough(in, &cmd.Through)
 				in.StringVar(&cmd.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
-			}, func(ctx context.Context, cmd wish.IssueInvoices) error { return issueAll(t, ctx, cmd) }),
+			}, func(ctx context.Context, cmd billing.IssueInvoices) error { return issueAll(t, ctx, cmd) }),
 		cli.QueryCmd(t, api.ClientInvoiceRoute, printClientInvoice, &cobra.Command{
 			Use: "show INVOICE", Short: "Show an invoice as its client gets it, by its number or ID",
 		}, cli.BindID),
@@ -47,7 +48,7 @@ func issueInvoiceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "issue CLIENT", Short: "Issue one client's invoice, with any changes to its draft",
 		Example: `coop billing issue "Elm School" --through 2027-01 --dry-run
 coop billing issue Bakery --line "Delivery=42" --line "Window cleaning=2:30 x 32.00 +19%"`,
-	}, func(cmd *wish.IssueInvoice, in *cli.Inputs) {
+	}, func(cmd *billing.IssueInvoice, in *cli.Inputs) {
 		in.Required(&cmd.Client)
 		bindThrough(in, &cmd.Through)
 		in.StringArrayVar(&lines, "line", nil, "add a line, as TEXT=QUANTITY [x PRICE] [+RATE]; repeat for more")
@@ -64,7 +65,7 @@ coop billing issue Bakery --line "Delivery=42" --line "Window cleaning=2:30 x 32
 		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
 		cli.AtMostOne(in.Cmd, "replace", "extra", "waive")
 		cli.AtMostOne(in.Cmd, "line", "waive")
-	}, func(ctx context.Context, cmd wish.IssueInvoice) error {
+	}, func(ctx context.Context, cmd billing.IssueInvoice) error {
 		for _, typed := range lines {
 			text, rest, err := cli.CutAssignment(typed, "TEXT=QUANTITY")
 			if err != nil {
@@ -72,7 +73,7 @@ coop billing issue Bakery --line "Delivery=42" --line "Window cleaning=2:30 x 32
 			}
 			rest, tax, _ := strings.Cut(rest, "+")
 			quantity, price, _ := strings.Cut(strings.Replace(rest, "×", "x", 1), "x")
-			cmd.Lines = append(cmd.Lines, wish.InvoiceLine{Text: text, Quantity: quantity, Price: price, Tax: tax})
+			cmd.Lines = append(cmd.Lines, billing.InvoiceLine{Text: text, Quantity: quantity, Price: price, Tax: tax})
 		}
 		return signDraft(t, ctx, api.InvoiceDraftRoute, cmd, dryRun)
 	})
@@ -85,7 +86,7 @@ func creditInvoiceCmd(t *cli.Terminal) *cobra.Command {
 		Long: "AMOUNT includes tax. If hours were wrong, correct only the hours: the next draft has the difference.",
 		Example: `coop billing credit 2027-0004 20 --note "Missed the stairs"
 coop billing credit 2027-0004 --rebill`,
-	}, func(cmd *wish.CreditInvoice, in *cli.Inputs) {
+	}, func(cmd *billing.CreditInvoice, in *cli.Inputs) {
 		in.Required(&cmd.Invoice)
 		in.Optional(&cmd.Amount)
 		in.StringVar(&cmd.Tax, "tax", "", "the tax rate in percent")
@@ -95,13 +96,13 @@ coop billing credit 2027-0004 --rebill`,
 		in.BoolVar(&cmd.Rebill, "rebill", false, "return its hours and fees to the draft")
 		in.BoolVar(&cmd.WriteOff, "write-off", false, "give up what is unpaid, without a document for the client")
 		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
-	}, func(ctx context.Context, cmd wish.CreditInvoice) error {
+	}, func(ctx context.Context, cmd billing.CreditInvoice) error {
 		return signDraft(t, ctx, api.CreditDraftRoute, cmd, dryRun)
 	})
 }
 
 // signDraft signs w with the warnings of its draft, or only shows that.
-func signDraft[W wish.Command](
+func signDraft[W command.Command](
 	t *cli.Terminal, ctx context.Context, preview api.Route[W, api.InvoiceDraft], cmd W, dryRun bool,
 ) error {
 	draft, err := cli.CallRoute(t, ctx, preview, cmd)
@@ -128,7 +129,7 @@ func signDraft[W wish.Command](
 }
 
 // checkInput returns the error of w if its input is malformed or too large, and signs nothing.
-func checkInput(t *cli.Terminal, ctx context.Context, cmd wish.Command) error {
+func checkInput(t *cli.Terminal, ctx context.Context, cmd command.Command) error {
 	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
 		if err := client.Try(ctx, cmd); err != nil && api.AsError(err).Status == words.Usage {
 			return err
@@ -137,7 +138,7 @@ func checkInput(t *cli.Terminal, ctx context.Context, cmd wish.Command) error {
 	})
 }
 
-func issueAll(t *cli.Terminal, ctx context.Context, cmd wish.IssueInvoices) error {
+func issueAll(t *cli.Terminal, ctx context.Context, cmd billing.IssueInvoices) error {
 	drafts, err := cli.CallRoute(t, ctx, api.InvoiceDraftsRoute,
 		api.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
 	if err != nil {
@@ -156,7 +157,7 @@ func issueAll(t *cli.Terminal, ctx context.Context, cmd wish.IssueInvoices) erro
 func billingSetupCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "setup", Short: "Show or change the co-op's details and the next invoice number",
-	}, func(cmd *wish.SetUpBilling, in *cli.Inputs) {
+	}, func(cmd *billing.SetUpBilling, in *cli.Inputs) {
 		cli.FlagOrNil(in, in.String, &cmd.Name, "name", "the co-op's legal name")
 		in.OrStdin(cli.FlagOrNil(in, in.String, &cmd.Address, "address", "the co-op's postal address"))
 		cli.FlagOrNil(in, in.String, &cmd.TaxNumber, "tax-number", "the co-op's tax ID")
@@ -164,8 +165,8 @@ func billingSetupCmd(t *cli.Terminal) *cobra.Command {
 		cli.FlagOrNil(in, in.String, &cmd.Exemption, "exemption", "the reason for charging no tax")
 		cli.FlagOrNil(in, in.String, &cmd.Next, "next", "the number of the next invoice, such as 2027-0042")
 		in.StringVar(&cmd.Paper, "page-size", "", "the paper size: a4 or letter")
-	}, func(ctx context.Context, cmd wish.SetUpBilling) error {
-		if cmd != (wish.SetUpBilling{}) {
+	}, func(ctx context.Context, cmd billing.SetUpBilling) error {
+		if cmd != (billing.SetUpBilling{}) {
 			return t.Sign(ctx, cmd, t.Tr("saved for future invoices"))
 		}
 		return cli.CallAndPrint(t, ctx, api.BillingSetupRoute, api.Nothing{}, func(s api.BillingSetup) {
@@ -179,14 +180,14 @@ func billingSetupCmd(t *cli.Terminal) *cobra.Command {
 func billingTermsCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "terms CLIENT", Short: "Show a client's prices, or change their tax and description of work",
-	}, func(cmd *wish.SetBillingTerms, in *cli.Inputs) {
+	}, func(cmd *billing.SetBillingTerms, in *cli.Inputs) {
 		in.Required(&cmd.Client)
 		cli.FlagOrNil(in, in.String, &cmd.Service, "service", "how invoices describe the hours")
 		cli.FlagOrNil(in, in.String, &cmd.Tax, "tax", "the tax rate in percent")
 		cli.FlagOrNil(in, in.Bool, &cmd.Inclusive, "inclusive", "the prices include tax")
 		cli.FlagOrNil(in, in.String, &cmd.Exemption, "exemption", "the reason for charging no tax")
-	}, func(ctx context.Context, cmd wish.SetBillingTerms) error {
-		if cmd != (wish.SetBillingTerms{Client: cmd.Client}) {
+	}, func(ctx context.Context, cmd billing.SetBillingTerms) error {
+		if cmd != (billing.SetBillingTerms{Client: cmd.Client}) {
 			return t.Sign(ctx, cmd, t.Tr("saved for future invoices"))
 		}
 		return cli.CallAndPrint(t, ctx, api.BillingTermsRoute, api.IDRequest{ID: cmd.Client},
@@ -201,7 +202,7 @@ func clientPriceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "price CLIENT TEXT [AMOUNT]", Short: "Set a client's fee, further rate or unit price; 0 ends it",
 		Example: `coop billing price Bakery Delivery 6.50
 coop billing price "Elm School" "Daily cleaning" 1200 --per retainer --from 2027-01`,
-	}, func(cmd *wish.SetClientPrice, in *cli.Inputs) {
+	}, func(cmd *billing.SetClientPrice, in *cli.Inputs) {
 		in.Required(&cmd.Client, &cmd.Text)
 		in.Optional(&cmd.Amount)
 		in.StringVar(&cmd.Per, "per", "", "each, hour, month, or retainer for a monthly fee that covers the hours")

@@ -4,7 +4,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
 	"coop/ui/api"
 )
 
@@ -17,7 +18,7 @@ func addCategoryCommands(t *cli.Terminal, root *cobra.Command) {
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add NAME --kind KIND", Short: "Add a category", Example: "coop category add Cleaning --kind spending",
-		}, func(cmd *wish.AddCategory, in *cli.Inputs) {
+		}, func(cmd *accounts.AddCategory, in *cli.Inputs) {
 			in.Required(&cmd.Name)
 			in.StringVar(&cmd.Kind, "kind", "", "income, spending, asset or liability")
 			in.OneOf("kind", "income", "spending", "asset", "liability")
@@ -32,7 +33,7 @@ func categoryEditCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "edit CATEGORY", Short: "Rename, number or hide a category",
 		Example: `coop category edit rent --name "Hall rent" --number 4210`,
-	}, func(cmd *wish.EditCategory, in *cli.Inputs) {
+	}, func(cmd *accounts.EditCategory, in *cli.Inputs) {
 		in.Required(&cmd.Category)
 		cli.FlagOrNil(in, in.String, &cmd.Name, "name", "its new name")
 		cli.FlagOrNil(in, in.String, &cmd.Number, "number", "the number that your accountant uses")
@@ -69,7 +70,7 @@ func entryWord(t *cli.Terminal, word string) string {
 // purposeFlags are the flags that say what a bank or cash entry was for.
 type purposeFlags struct {
 	categories []string
-	purpose    wish.EntryPurpose
+	purpose    banking.EntryPurpose
 	attached   attachmentFlags
 }
 
@@ -83,7 +84,7 @@ func (f *purposeFlags) add(c *cobra.Command) {
 }
 
 // read returns what the flags change. was is the description that the entry has, or nil.
-func (f *purposeFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w wish.EntryPurpose, err error) {
+func (f *purposeFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w banking.EntryPurpose, err error) {
 	w = f.purpose
 	w.Categories = cli.IfGiven(c, "category", &f.categories)
 	if tax := includedTax(c); len(tax) > 0 {

@@ -8,7 +8,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/api"
 )
 
@@ -27,28 +27,31 @@ func entryCmd(t *cli.Terminal) *cobra.Command {
 		entryAddCmd(t), entryCorrectCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "reverse ID",
 			Short: "Cancel a booked entry, a claim's payment or a whole import"},
-			func(cmd *wish.ReverseBookEntry, in *cli.Inputs) {
+			func(cmd *banking.ReverseBookEntry, in *cli.Inputs) {
 				in.Required(&cmd.Entry)
 				in.StringVar(&cmd.Reason, "note", "", "why it is reversed")
 			}, "correction signed", "a second person confirms it: coop entry confirm ID"),
 		cli.SignCmd(t, &cobra.Command{Use: "confirm ID", Short: "Confirm a correction or an entry between categories"},
-			func(cmd *wish.ReviewBookEntry, in *cli.Inputs) { in.Required(&cmd.ID) }, "second signature given"),
+			func(cmd *banking.ReviewBookEntry, in *cli.Inputs) { in.Required(&cmd.ID) }, "second signature given"),
 		cli.SignCmd(t, &cobra.Command{Use: "discard ID",
 			Short: "Discard a correction or an entry that is not booked yet"},
-			func(cmd *wish.ReviewBookEntry, in *cli.Inputs) { cmd.Discard = true; in.Required(&cmd.ID) }, "discarded"),
+			func(cmd *banking.ReviewBookEntry, in *cli.Inputs) {
+				cmd.Discard = true
+				in.Required(&cmd.ID)
+			}, "discarded"),
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID",
 			Short: "Accept a correction that takes money from your balance"},
-			func(cmd *wish.AnswerEntryCorrection, in *cli.Inputs) { in.Required(&cmd.ID) }, "correction accepted"),
+			func(cmd *banking.AnswerEntryCorrection, in *cli.Inputs) { in.Required(&cmd.ID) }, "correction accepted"),
 		cli.SignCmd(t, &cobra.Command{Use: "dispute ID", SuggestFor: []string{"object"},
 			Short: "Dispute a correction that takes money from your balance"},
-			func(cmd *wish.AnswerEntryCorrection, in *cli.Inputs) { cmd.Object = true; in.Required(&cmd.ID) },
+			func(cmd *banking.AnswerEntryCorrection, in *cli.Inputs) { cmd.Object = true; in.Required(&cmd.ID) },
 			"objection signed"),
 	)
 	return c
 }
 
 func entryAddCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.AddBookEntry
+	var cmd banking.AddBookEntry
 	var attached attachmentFlags
 	c := &cobra.Command{
 		Use: "add AMOUNT --from CATEGORY --to CATEGORY", Short: "Record depreciation, a stocktake or an accrual",
@@ -84,7 +87,7 @@ func entryCorrectCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			cmd := wish.CorrectBookEntry{Entry: a[0], Other: strings.Join(a[1:], "")}
+			cmd := banking.CorrectBookEntry{Entry: a[0], Other: strings.Join(a[1:], "")}
 			if cmd.EntryPurpose, err = purpose.read(t, c, was.Attached); err != nil {
 				return err
 			}

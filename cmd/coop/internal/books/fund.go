@@ -5,7 +5,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -56,8 +57,9 @@ func fundProposeCmd(t *cli.Terminal) *cobra.Command {
 		Short:   "Start a vote on creating a fund, or on adding to one from the treasury",
 		Example: `coop fund propose Garden "200 euro" --purpose "Seeds and tools"`,
 		RunE: func(c *cobra.Command, a []string) error {
-			fields := wish.Values{"name": {a[0]}, "amount": {a[1]}, "for": {purpose}}
-			return proposeChange(t, c, t.Tr("Fund: %s", a[0]), wish.Change{Kind: proposal.EffectFund, Fields: fields})
+			fields := command.Values{"name": {a[0]}, "amount": {a[1]}, "for": {purpose}}
+			return proposeChange(t, c, t.Tr("Fund: %s", a[0]),
+				command.Change{Kind: proposal.EffectFund, Fields: fields})
 		},
 	}
 	c.Flags().StringVar(&purpose, "purpose", "", "what the fund is for")
@@ -65,7 +67,7 @@ func fundProposeCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // proposeChange opens a proposal with one effect.
-func proposeChange(t *cli.Terminal, c *cobra.Command, title string, change wish.Change) error {
-	cmd := wish.OpenProposal{Title: title, Changes: []wish.Change{change}}
+func proposeChange(t *cli.Terminal, c *cobra.Command, title string, change command.Change) error {
+	cmd := decide.OpenProposal{Title: title, Changes: []command.Change{change}}
 	return t.Sign(c.Context(), cmd, t.Tr("vote started"), "coop vote ID yes")
 }

@@ -6,7 +6,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -23,7 +24,7 @@ func billCmd(t *cli.Terminal) *cobra.Command {
 			Use: "show ID", Short: "Show who has paid a bill",
 		}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel the unanswered requests of your bill"},
-			func(cmd *wish.CancelBill, in *cli.Inputs) { in.Required(&cmd.Bill) }, "requests cancelled"),
+			func(cmd *payments.CancelBill, in *cli.Inputs) { in.Required(&cmd.Bill) }, "requests cancelled"),
 	)
 	return c
 }
@@ -34,7 +35,7 @@ type batchFlags struct {
 	dryRun bool
 }
 
-func (b *batchFlags) add(t *cli.Terminal, c *cobra.Command, file *wish.BatchFile, note, unit, about *string) {
+func (b *batchFlags) add(t *cli.Terminal, c *cobra.Command, file *payments.BatchFile, note, unit, about *string) {
 	fs := c.Flags()
 	fs.StringVar(note, "note", "", "what the payments are for (required)")
 	fs.StringVar(unit, "unit", "", "the currency, if the amount names none")
@@ -45,7 +46,7 @@ func (b *batchFlags) add(t *cli.Terminal, c *cobra.Command, file *wish.BatchFile
 	t.TableFlags(c, &file.Layout)
 }
 
-func (b *batchFlags) read(t *cli.Terminal, file *wish.BatchFile) (err error) {
+func (b *batchFlags) read(t *cli.Terminal, file *payments.BatchFile) (err error) {
 	if b.path == "" {
 		return nil
 	}
@@ -56,7 +57,7 @@ func (b *batchFlags) read(t *cli.Terminal, file *wish.BatchFile) (err error) {
 }
 
 // tryBatch prints the preview of a command, unless the command would be refused.
-func tryBatch[W wish.Command, A any](
+func tryBatch[W command.Command, A any](
 	t *cli.Terminal, c *cobra.Command, preview api.Route[W, A], cmd W, print func(*cli.Terminal, A),
 ) error {
 	client, done, err := t.Connect(c.Context())
@@ -78,7 +79,7 @@ func tryBatch[W wish.Command, A any](
 }
 
 func billSendCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.SendBill
+	var cmd payments.SendBill
 	var batch batchFlags
 	c := &cobra.Command{
 		Use: "send [WHO[=AMOUNT]]...", Args: cli.Args(cobra.ArbitraryArgs),
@@ -93,7 +94,7 @@ coop bill send --file january.csv --unit euro --note "January vegetables" --dry-
 			cmd.Lines = nil
 			for _, typed := range a {
 				who, amount, _ := cli.CutLastEquals(typed)
-				cmd.Lines = append(cmd.Lines, wish.BillLine{Who: who, Amount: amount})
+				cmd.Lines = append(cmd.Lines, payments.BillLine{Who: who, Amount: amount})
 			}
 			if err := batch.read(t, &cmd.BatchFile); err != nil {
 				return err

@@ -9,7 +9,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/reason"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -24,14 +24,14 @@ func expenseCmd(t *cli.Terminal) *cobra.Command {
 		}, cli.BindID),
 		expenseApproveCmd(t), expenseRefuseCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "withdraw ID", Aliases: []string{"cancel"}, Short: "Withdraw your claim"},
-			func(cmd *wish.CancelExpense, in *cli.Inputs) { in.Required(&cmd.Expense) }, "claim withdrawn"),
+			func(cmd *payments.CancelExpense, in *cli.Inputs) { in.Required(&cmd.Expense) }, "claim withdrawn"),
 		expenseReceiptCmd(t),
 	)
 	return c
 }
 
 func expenseClaimCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ClaimExpense
+	var cmd payments.ClaimExpense
 	var files []string
 	var attached attachmentFlags
 	c := &cobra.Command{
@@ -151,7 +151,7 @@ func printExpenseClaim(t *cli.Terminal, e api.ExpenseClaim) {
 }
 
 func expenseApproveCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ApproveExpense
+	var cmd payments.ApproveExpense
 	c := &cobra.Command{
 		Use: "approve ID", Args: cli.Args(cobra.ExactArgs(1)),
 		Short: "Approve someone else's claim; the last approval pays it",
@@ -170,7 +170,7 @@ func expenseRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", SuggestFor: []string{"reject", "refuse"},
 		Short: "Decline a claim; you can still approve it later",
-	}, func(cmd *wish.RefuseExpense, in *cli.Inputs) {
+	}, func(cmd *payments.RefuseExpense, in *cli.Inputs) {
 		in.Required(&cmd.Expense)
 		in.StringVar(&cmd.Note, "note", "", "a note for the claimant")
 	}, "claim refused")

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -28,7 +28,7 @@ func journalEntryCmd(t *cli.Terminal) *cobra.Command {
 			Use: "accept ID", Args: cli.Args(cobra.ExactArgs(1)),
 			Short: "Accept a combined payment; the last acceptance pays it",
 			RunE: func(c *cobra.Command, a []string) error {
-				return t.SignAndDescribe(c.Context(), wish.AcceptJournal{Journal: a[0]},
+				return t.SignAndDescribe(c.Context(), payments.AcceptJournal{Journal: a[0]},
 					func(api.CommandResult) string {
 						return journalOutcome(t, c, a[0], t.Tr("combined payment accepted"))
 					})
@@ -40,7 +40,7 @@ func journalEntryCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func journalProposeCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ProposeJournal
+	var cmd payments.ProposeJournal
 	var batch batchFlags
 	c := &cobra.Command{
 		Use: "propose [FROM TO AMOUNT]...", Args: cli.Args(cobra.ArbitraryArgs),
@@ -56,7 +56,7 @@ coop journal propose --file trip.csv --unit euro --note "Trip costs" --dry-run`,
 			}
 			cmd.Legs = nil
 			for leg := range slices.Chunk(a, 3) {
-				cmd.Legs = append(cmd.Legs, wish.JournalLeg{From: leg[0], To: leg[1], Amount: leg[2]})
+				cmd.Legs = append(cmd.Legs, payments.JournalLeg{From: leg[0], To: leg[1], Amount: leg[2]})
 			}
 			if err := batch.read(t, &cmd.BatchFile); err != nil {
 				return err
@@ -76,7 +76,7 @@ coop journal propose --file trip.csv --unit euro --note "Trip costs" --dry-run`,
 func journalDeclineCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", Aliases: []string{"cancel"}, Short: "Decline a combined payment, or withdraw your own",
-	}, func(cmd *wish.DeclineJournal, in *cli.Inputs) {
+	}, func(cmd *payments.DeclineJournal, in *cli.Inputs) {
 		in.Required(&cmd.Journal)
 		in.StringVar(&cmd.Note, "note", "", "your reason")
 	}, "combined payment ended, and nothing was paid")

@@ -7,7 +7,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -81,8 +82,8 @@ func roundOpenCmd(t *cli.Terminal) *cobra.Command {
 		Use: "open TITLE AMOUNT", Args: cli.Args(cobra.ExactArgs(2)), Short: "Start a vote on opening a budget round",
 		Example: `coop round open "Spring budget" "300 euro" --until 2099-03-31 --fund Projects`,
 		RunE: func(c *cobra.Command, a []string) error {
-			fields := wish.Values{"name": {a[0]}, "amount": {a[1]}, "until": {until}, "fund": {from}}
-			change := wish.Change{Kind: proposal.EffectRound, Fields: fields}
+			fields := command.Values{"name": {a[0]}, "amount": {a[1]}, "until": {until}, "fund": {from}}
+			change := command.Change{Kind: proposal.EffectRound, Fields: fields}
 			return proposeChange(t, c, t.Tr("Budget round: %s", a[0]), change)
 		},
 	}
@@ -94,7 +95,7 @@ func roundOpenCmd(t *cli.Terminal) *cobra.Command {
 func roundProposeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "propose ROUND TITLE AMOUNT", Short: "Add a project and what it needs",
-	}, func(cmd *wish.ProposeProject, in *cli.Inputs) {
+	}, func(cmd *payments.ProposeProject, in *cli.Inputs) {
 		in.Required(&cmd.Round, &cmd.Title, &cmd.Target)
 		in.StringVar(&cmd.Note, "note", "", "a short description")
 	}, "project added")
@@ -106,13 +107,13 @@ func roundPledgeCmd(t *cli.Terminal) *cobra.Command {
 		Short:   "Divide your part among projects, replacing all your earlier pledges",
 		Example: `coop round pledge "Spring budget" "Rain barrel=60" Bench=40`,
 		RunE: func(c *cobra.Command, a []string) error {
-			cmd := wish.PledgeInRound{Round: a[0]}
+			cmd := payments.PledgeInRound{Round: a[0]}
 			for _, typed := range a[1:] {
 				project, amount, ok := cli.CutLastEquals(typed)
 				if !ok {
 					return cli.UsageError("%q needs an amount, as in Bench=40", typed)
 				}
-				cmd.Pledges = append(cmd.Pledges, wish.ProjectPledge{Project: project, Amount: amount})
+				cmd.Pledges = append(cmd.Pledges, payments.ProjectPledge{Project: project, Amount: amount})
 			}
 			return t.Sign(c.Context(), cmd, t.Tr("pledges saved"))
 		},
@@ -122,7 +123,7 @@ func roundPledgeCmd(t *cli.Terminal) *cobra.Command {
 func roundCloseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "close ROUND", Short: "End a round as a teller; it closes once most tellers have done so",
-	}, func(cmd *wish.CloseRound, in *cli.Inputs) {
+	}, func(cmd *payments.CloseRound, in *cli.Inputs) {
 		in.Required(&cmd.Round)
 		in.BoolVar(&cmd.Early, "early", false, "end it before its last day is over")
 	}, "your computer has ended the round")

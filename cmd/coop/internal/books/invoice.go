@@ -12,7 +12,8 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/reason"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -39,10 +40,10 @@ func commonInvoiceCmds(t *cli.Terminal) []*cobra.Command {
 			Use: "show ID", Short: "Show an invoice and its history",
 		}, cli.BindID),
 		cli.Declare(t, &cobra.Command{Use: "withdraw ID", Short: "Withdraw an invoice, and take back what it booked"},
-			func(cmd *wish.WithdrawInvoice, in *cli.Inputs) {
+			func(cmd *orders.WithdrawInvoice, in *cli.Inputs) {
 				in.Required(&cmd.Invoice)
 				in.StringVar(&cmd.Note, "note", "", "why it is withdrawn")
-			}, func(ctx context.Context, cmd wish.WithdrawInvoice) error {
+			}, func(ctx context.Context, cmd orders.WithdrawInvoice) error {
 				return signInvoice(t, ctx, cmd, cmd.Invoice, t.Tr("invoice withdrawn"))
 			}),
 	}
@@ -111,7 +112,7 @@ func invoiceCorrectCmd(t *cli.Terminal) *cobra.Command {
 
 // invoiceFlags holds the flags that entering and correcting an invoice share.
 type invoiceFlags struct {
-	cmd            wish.EnterInvoice
+	cmd            orders.EnterInvoice
 	orders, photos []string
 	attached       attachmentFlags
 	was            *api.Attached // the attachments of the invoice that is being corrected
@@ -151,7 +152,7 @@ func (f *invoiceFlags) enter(t *cli.Terminal, c *cobra.Command, photos []string,
 	cmd.Deposits, cmd.Returned, cmd.Tax = given("deposits"), given("returned"), invoiceTax(c)
 	for _, typed := range f.orders {
 		id, goods, _ := strings.Cut(typed, "=")
-		cmd.Orders = append(cmd.Orders, wish.InvoicedOrder{Order: id, Goods: goods})
+		cmd.Orders = append(cmd.Orders, orders.InvoicedOrder{Order: id, Goods: goods})
 	}
 	if cmd.Photos, err = shared.AddPhotos(t, c.Context(), photos, f.photos); err != nil {
 		return err
@@ -168,7 +169,7 @@ func (f *invoiceFlags) enter(t *cli.Terminal, c *cobra.Command, photos []string,
 }
 
 // signInvoice signs a command about the invoice id, which is empty for a new one, and says what is owed afterwards.
-func signInvoice(t *cli.Terminal, ctx context.Context, cmd wish.Command, id, done string) error {
+func signInvoice(t *cli.Terminal, ctx context.Context, cmd command.Command, id, done string) error {
 	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
 		made, err := client.Do(ctx, cmd)
 		if err != nil {
@@ -180,7 +181,7 @@ func signInvoice(t *cli.Terminal, ctx context.Context, cmd wish.Command, id, don
 			done = describeApproval(t, in.Status, in.Approval)
 		}
 		err = t.PrintSigned(made, done)
-		if _, unnamed := cmd.(wish.BookInvoice); unnamed && id == "" && len(in.Orders) > 0 {
+		if _, unnamed := cmd.(orders.BookInvoice); unnamed && id == "" && len(in.Orders) > 0 {
 			t.Note("it is for these orders:")
 		}
 		printInvoiceBalance(t, in)

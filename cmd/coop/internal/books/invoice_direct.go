@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -69,7 +69,7 @@ func correctDirectInvoiceCmd(t *cli.Terminal) *cobra.Command {
 
 // directInvoiceFlags holds the flags of the commands that enter or correct an invoice without an order.
 type directInvoiceFlags struct {
-	cmd                       wish.BookInvoice
+	cmd                       orders.BookInvoice
 	number, category, reduces string
 	attached                  attachmentFlags
 }

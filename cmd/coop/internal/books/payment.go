@@ -8,12 +8,12 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
 func payCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.Pay
+	var cmd payments.Pay
 	var look bool
 	c := &cobra.Command{
 		SuggestFor: []string{"send", "transfer"},
@@ -44,7 +44,7 @@ func paymentFlags(c *cobra.Command, unit, about, note, day *string) {
 }
 
 // previewPayment checks a payment without sending it. It shows the projected balance, and warns of a likely duplicate.
-func previewPayment(t *cli.Terminal, ctx context.Context, cmd wish.Pay) error {
+func previewPayment(t *cli.Terminal, ctx context.Context, cmd payments.Pay) error {
 	if err := t.Try(ctx, cmd); err != nil {
 		return err
 	}
@@ -69,7 +69,7 @@ func previewPayment(t *cli.Terminal, ctx context.Context, cmd wish.Pay) error {
 	})
 }
 
-func sendPayment(t *cli.Terminal, ctx context.Context, cmd wish.Pay) error {
+func sendPayment(t *cli.Terminal, ctx context.Context, cmd payments.Pay) error {
 	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
@@ -107,7 +107,7 @@ func describePayment(t *cli.Terminal, m api.CommandResult, describe func(api.Pay
 }
 
 func requestCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.Request
+	var cmd payments.Request
 	c := &cobra.Command{
 		Use: "request WHO AMOUNT [--unit UNIT]", Short: "Request a payment",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
@@ -148,12 +148,12 @@ coop accept --always 20 --unit euro`,
 			case f.rules && len(a) == 0:
 				return showAutoAccept(t, c.Context())
 			case f.always && len(a) == 1:
-				cmd := wish.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
+				cmd := payments.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
 				return t.Sign(c.Context(), cmd, t.Tr("payments up to %s are now accepted automatically", a[0]))
 			case f.byHand && len(a) == 0:
 				return disableAutoAccept(t, c.Context(), f.unit)
 			case !f.always && !f.byHand && !f.rules && len(a) == 1:
-				return t.SignAndDescribe(c.Context(), wish.Accept{Payment: a[0], Note: f.note},
+				return t.SignAndDescribe(c.Context(), payments.Accept{Payment: a[0], Note: f.note},
 					func(m api.CommandResult) string {
 						return describeAcceptance(t, m)
 					})
@@ -176,7 +176,7 @@ func disableAutoAccept(t *cli.Terminal, ctx context.Context, unit string) error 
 	if unit != "" {
 		did = t.Tr("auto-accept is off for %s", unit)
 	}
-	return t.Sign(ctx, wish.AcceptByHand{Unit: unit}, did)
+	return t.Sign(ctx, payments.AcceptByHand{Unit: unit}, did)
 }
 
 // showAutoAccept prints the user's auto-accept rules.
@@ -211,7 +211,7 @@ func declineCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", Short: "Decline a payment or a request",
 		ValidArgsFunction: t.CompleteWith(completePayments),
-	}, func(cmd *wish.Decline, in *cli.Inputs) {
+	}, func(cmd *payments.Decline, in *cli.Inputs) {
 		in.Required(&cmd.Payment)
 		noteFlag(in.Cmd, &cmd.Note)
 		shared.MessageFlag(in.Cmd, &cmd.Message)
@@ -222,7 +222,7 @@ func cancelCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "cancel ID", Short: "Cancel your pending payment or request",
 		ValidArgsFunction: t.CompleteWith(completePayments),
-	}, func(cmd *wish.Cancel, in *cli.Inputs) {
+	}, func(cmd *payments.Cancel, in *cli.Inputs) {
 		in.Required(&cmd.Payment)
 		noteFlag(in.Cmd, &cmd.Note)
 	}, "cancelled")

@@ -12,8 +12,8 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -89,7 +89,7 @@ listed separately.`,
 			if err != nil {
 				return err
 			}
-			byDay := func(a, b api.Movement) int { return desk.LocalDay(a.Date()).Compare(desk.LocalDay(b.Date())) }
+			byDay := func(a, b api.Movement) int { return view.LocalDay(a.Date()).Compare(view.LocalDay(b.Date())) }
 			if !q.ByDay && len(out.Movements) <= api.PageMost && !slices.IsSortedFunc(out.Movements, byDay) {
 				t.Note("! rows and balances are in the order of booking. For the order of dates, add --by-day")
 			}
@@ -277,7 +277,7 @@ func paymentStatus(t *cli.Terminal, p api.Payment) string {
 }
 
 func reverseCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.Reverse
+	var cmd payments.Reverse
 	c := &cobra.Command{
 		Use: "refund ID", Short: "Refund a payment, in full or in part", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completePayments),
@@ -298,7 +298,7 @@ func reverseCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func instalmentCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.PayInstalment
+	var cmd payments.PayInstalment
 	c := &cobra.Command{
 		Use: "instalment PROPOSAL", Short: "Pay an approved expense from the treasury (treasurers only)",
 		Aliases: []string{"installment"},

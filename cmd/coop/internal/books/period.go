@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/books"
 	"coop/ui/api"
 )
 
@@ -81,7 +81,7 @@ func printPeriod(t *cli.Terminal, p api.PeriodResponse) {
 }
 
 func periodStartCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ProposePeriods
+	var cmd books.ProposePeriods
 	c := &cobra.Command{
 		Use: "start MONTH [--months N]", Args: cli.Args(cobra.ExactArgs(1)),
 		Short:   "Propose when periods start and how long they are",
@@ -96,7 +96,7 @@ func periodStartCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func periodCloseCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ClosePeriod
+	var cmd books.ClosePeriod
 	c := &cobra.Command{
 		Use: "close [NUMBER] [--early]", Args: cli.Args(cobra.MaximumNArgs(1)),
 		Short: "End the open period, as a teller or as a sole teller's witness",
@@ -112,7 +112,7 @@ over. Closing charges the levies and cannot be undone.`,
 	return c
 }
 
-func closePeriod(t *cli.Terminal, ctx context.Context, cmd wish.ClosePeriod) error {
+func closePeriod(t *cli.Terminal, ctx context.Context, cmd books.ClosePeriod) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		before, err := api.Call(ctx, c, api.PeriodsRoute, api.Nothing{})
 		if err != nil {
@@ -141,7 +141,7 @@ func periodSignCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "sign NUMBER", Short: "Approve a closed period and all earlier ones, as an auditor",
 		Example: `coop period sign 4 --note "compared with the bank statements"`,
-	}, func(cmd *wish.SignPeriod, in *cli.Inputs) {
+	}, func(cmd *books.SignPeriod, in *cli.Inputs) {
 		in.Required(&cmd.Period)
 		in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 		in.StringVar(&cmd.Digest, "checksum", "", "sign only if the period has this checksum")

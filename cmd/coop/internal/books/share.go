@@ -6,7 +6,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/books"
 	"coop/ui/api"
 )
 
@@ -92,7 +93,7 @@ func shareClassFlag(c *cobra.Command, class *string) {
 func shareBuyCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "buy COUNT", Short: "Buy shares with money from your account",
-	}, func(cmd *wish.BuyShares, in *cli.Inputs) {
+	}, func(cmd *books.BuyShares, in *cli.Inputs) {
 		in.Required(&cmd.Count)
 		shareClassFlag(in.Cmd, &cmd.Class)
 	}, "shares bought", "coop share show")
@@ -101,11 +102,11 @@ func shareBuyCmd(t *cli.Terminal) *cobra.Command {
 func shareTransferCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "transfer WHO COUNT", Short: "Give shares to another member, without payment",
-	}, func(cmd *wish.TransferShares, in *cli.Inputs) {
+	}, func(cmd *books.TransferShares, in *cli.Inputs) {
 		in.Required(&cmd.Who, &cmd.Count)
 		shareClassFlag(in.Cmd, &cmd.Class)
 		shareHolderFlag(in, &cmd.Holder)
-	}, func(ctx context.Context, cmd wish.TransferShares) error {
+	}, func(ctx context.Context, cmd books.TransferShares) error {
 		if cmd.Holder != "" {
 			return signForHolder(t, ctx, cmd)
 		}
@@ -116,12 +117,12 @@ func shareTransferCmd(t *cli.Terminal) *cobra.Command {
 func shareReturnCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "return COUNT", Short: "Give notice to have shares repaid",
-	}, func(cmd *wish.ReturnShares, in *cli.Inputs) {
+	}, func(cmd *books.ReturnShares, in *cli.Inputs) {
 		in.Required(&cmd.Count)
 		shareClassFlag(in.Cmd, &cmd.Class)
 		in.BoolVar(&cmd.Gift, "gift", false, "let the co-op keep their price")
 		shareHolderFlag(in, &cmd.Holder)
-	}, func(ctx context.Context, cmd wish.ReturnShares) error {
+	}, func(ctx context.Context, cmd books.ReturnShares) error {
 		if cmd.Holder != "" {
 			return signForHolder(t, ctx, cmd)
 		}
@@ -133,7 +134,7 @@ func shareHolderFlag(in *cli.Inputs, holder *string) {
 	in.StringVar(holder, "on-behalf-of", "", "a former member or one without a device; needs two officers")
 }
 
-func signForHolder(t *cli.Terminal, ctx context.Context, cmd wish.Command) error {
+func signForHolder(t *cli.Terminal, ctx context.Context, cmd command.Command) error {
 	if err := t.Sign(ctx, cmd, "recorded for the shareholder"); err != nil {
 		return err
 	}

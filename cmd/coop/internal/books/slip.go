@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 )
 
@@ -22,7 +22,7 @@ func slipCmd(t *cli.Terminal) *cobra.Command {
 
 // slipFlags holds the flags shared by the commands that enter slips.
 type slipFlags struct {
-	wish.EnterSlips
+	payments.EnterSlips
 	dryRun bool
 }
 
@@ -54,7 +54,7 @@ func (f *slipFlags) run(t *cli.Terminal, c *cobra.Command) error {
 
 func slipAddCmd(t *cli.Terminal) *cobra.Command {
 	var f slipFlags
-	var s wish.Slip
+	var s payments.Slip
 	c := &cobra.Command{
 		Use: "add FROM TO AMOUNT --day DAY", Short: "Enter one paper slip, on which FROM pays TO",
 		Args:    cli.Args(cobra.ExactArgs(3)),
@@ -63,7 +63,7 @@ func slipAddCmd(t *cli.Terminal) *cobra.Command {
 			s.From = a[0]
 			s.To = a[1]
 			s.Amount = a[2]
-			f.Slips = []wish.Slip{s}
+			f.Slips = []payments.Slip{s}
 			return f.run(t, c)
 		},
 	}
@@ -101,7 +101,7 @@ func slipAcceptCmd(t *cli.Terminal) *cobra.Command {
 		Args: cli.Args(cobra.MinimumNArgs(1)), ValidArgsFunction: t.CompleteWith(completePayments),
 		Example: "coop slip accept $(coop slip list --quiet)",
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.Sign(c.Context(), wish.AcceptSlips{Payments: a}, t.Tr("payments accepted (%d)", len(a)))
+			return t.Sign(c.Context(), payments.AcceptSlips{Payments: a}, t.Tr("payments accepted (%d)", len(a)))
 		},
 	}
 }

@@ -8,7 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/billing"
+	"coop/node/service/tax"
 	"coop/ui/api"
 )
 
@@ -19,7 +21,7 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "set [RATE...]", Short: "Set the tax rates in percent, the usual one first; 0 stops the tax",
 			Example: "coop tax set 19 7 --from 2027-01-01",
-		}, func(cmd *wish.SetTax, in *cli.Inputs) {
+		}, func(cmd *tax.SetTax, in *cli.Inputs) {
 			in.Remaining(&cmd.Rates, 0)
 			in.StringVar(&cmd.From, "from", "", "the first day whose work is taxed")
 			in.StringVar(&cmd.Name, "name", "", "what invoices call the tax (default: VAT)")
@@ -32,7 +34,7 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 			Use: "filed FIRST LAST", Short: "Record that you filed the return for these days",
 			Long:    "Later changes to these days then appear as corrections in the next report.",
 			Example: "coop tax filed 2026-10-01 2026-12-31",
-		}, func(cmd *wish.RecordTaxReturn, in *cli.Inputs) {
+		}, func(cmd *tax.RecordTaxReturn, in *cli.Inputs) {
 			in.Required(&cmd.From, &cmd.Until)
 			in.StringVar(&cmd.Basis, "basis", "", "invoice or payment (default: as in the last return, or invoice)")
 			in.OneOf("basis", "invoice", "payment")
@@ -42,13 +44,14 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 		}, t.Tr("return recorded")),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "withdraw DAY", Short: "Withdraw the record of the return that covers a day",
-		}, func(cmd *wish.WithdrawTaxReturn, in *cli.Inputs) {
+		}, func(cmd *tax.WithdrawTaxReturn, in *cli.Inputs) {
 			in.Required(&cmd.Return)
 			cli.UnitFlag(in.Cmd, &cmd.Unit)
 		}, t.Tr("record withdrawn")),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "id NAME NUMBER", Short: "Set the tax ID of a supplier or customer",
-		}, func(cmd *wish.SetTaxNumber, in *cli.Inputs) { in.Required(&cmd.Party, &cmd.Number) }, t.Tr("tax ID saved")),
+		}, func(cmd *billing.SetTaxNumber, in *cli.Inputs) { in.Required(&cmd.Party, &cmd.Number) },
+			t.Tr("tax ID saved")),
 	)
 	return c
 }
@@ -137,7 +140,7 @@ func printTaxReturns(t *cli.Terminal, r api.TaxReportResponse) {
 	}
 }
 
-func entryCommand(e wish.AddBookEntry) string {
+func entryCommand(e banking.AddBookEntry) string {
 	words := []string{"coop entry add", e.Amount, "--unit", e.Unit, "--from", e.From, "--to", e.To, "--day", e.Day}
 	if e.Fund != "" {
 		words = append(words, "--fund", e.Fund)

@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/payroll"
 	"coop/ui/api"
 )
 
@@ -21,17 +21,17 @@ func wageCmd(t *cli.Terminal) *cobra.Command {
 			Use: "rates", Short: "List the rates of pay", Annotations: cli.ListOf("Rates"),
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "sign MONTH [VERSION]", Short: "Give the second signature for a pay list"},
-			func(cmd *wish.ReviewWages, in *cli.Inputs) {
+			func(cmd *payroll.ReviewWages, in *cli.Inputs) {
 				in.Required(&cmd.Month)
 				in.Optional(&cmd.Version)
 			}, "pay list booked"),
 		cli.SignCmd(t, &cobra.Command{Use: "discard MONTH", Short: "Discard a pay list or correction that is waiting"},
-			func(cmd *wish.ReviewWages, in *cli.Inputs) {
+			func(cmd *payroll.ReviewWages, in *cli.Inputs) {
 				cmd.Discard = true
 				in.Required(&cmd.Month)
 			}, "pay list discarded"),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel MONTH", Short: "Cancel a booked pay list, and free its hours"},
-			func(cmd *wish.EnterWages, in *cli.Inputs) {
+			func(cmd *payroll.EnterWages, in *cli.Inputs) {
 				cmd.Cancel = true
 				in.Required(&cmd.Month)
 			}, "saved for a second person to sign"),
@@ -40,7 +40,7 @@ func wageCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func wageRateCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ProposePayRate
+	var cmd payroll.ProposePayRate
 	c := &cobra.Command{
 		Use: "rate AMOUNT", Short: "Propose the gross pay for an hour or a month", Args: cli.Args(cobra.ExactArgs(1)),
 		Example: "coop wage rate 14.50 --class Probation --from 2027-01-01",
@@ -87,14 +87,14 @@ func wageEnterCmd(t *cli.Terminal) *cobra.Command {
 		Example: "coop wage enter 2027-01 Ana=2400/1710.35/504 Bo=/980.10/252",
 		Args:    cli.Args(cobra.MinimumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			cmd := wish.EnterWages{Month: a[0], AddHours: addHours}
+			cmd := payroll.EnterWages{Month: a[0], AddHours: addHours}
 			for _, typed := range a[1:] {
 				who, figures, err := cli.CutAssignment(typed, "WHO=GROSS/NET/EMPLOYER")
 				if err != nil {
 					return err
 				}
 				f := append(strings.SplitN(figures, "/", 3), "", "")
-				cmd.Slips = append(cmd.Slips, wish.WageFigures{Who: who, Gross: f[0], Net: f[1], Employer: f[2]})
+				cmd.Slips = append(cmd.Slips, payroll.WageFigures{Who: who, Gross: f[0], Net: f[1], Employer: f[2]})
 			}
 			return t.Sign(c.Context(), cmd, "saved for a second person to sign")
 		},
@@ -106,7 +106,7 @@ func wageEnterCmd(t *cli.Terminal) *cobra.Command {
 
 func wageAdvanceCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "advance WHO AMOUNT", Short: "Record an advance, which the next pay list deducts"}
-	return cli.SignCmd(t, c, func(cmd *wish.AdvanceWage, in *cli.Inputs) {
+	return cli.SignCmd(t, c, func(cmd *payroll.AdvanceWage, in *cli.Inputs) {
 		in.Required(&cmd.Who)
 		in.Required(&cmd.Amount)
 		in.StringVar(&cmd.Day, "day", "", "the day on which the money left, as YYYY-MM-DD")

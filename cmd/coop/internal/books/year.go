@@ -7,7 +7,9 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/year"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/years"
 	"coop/ui/api"
 )
 
@@ -28,7 +30,7 @@ later entry cancels their signatures. The year is final once the members adopt i
 		cli.SignCmd(t, &cobra.Command{
 			Use: "sign YEAR", Short: "Approve a year's accounts, as an auditor",
 			Example: `coop year sign 2026 --note "compared with the bank statements"`,
-		}, func(cmd *wish.SignYear, in *cli.Inputs) {
+		}, func(cmd *years.SignYear, in *cli.Inputs) {
 			in.Required(&cmd.Year)
 			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 			in.StringVar(&cmd.Digest, "checksum", "", "sign only if the figures have this checksum")
@@ -36,7 +38,7 @@ later entry cancels their signatures. The year is final once the members adopt i
 		}, "accounts signed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "withdraw YEAR", Short: "Take back your signature",
-		}, func(cmd *wish.WithdrawYearSignature, in *cli.Inputs) {
+		}, func(cmd *years.WithdrawYearSignature, in *cli.Inputs) {
 			in.Required(&cmd.Year)
 			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 		}, "signature withdrawn"),
@@ -48,9 +50,9 @@ later entry cancels their signatures. The year is final once the members adopt i
 				if y, err := cli.CallRoute(t, c.Context(), api.YearRoute, api.YearRequest{Year: name}); err == nil {
 					name = y.Name
 				}
-				return t.Sign(c.Context(), wish.OpenProposal{
+				return t.Sign(c.Context(), decide.OpenProposal{
 					Title:   t.Tr("Accounts for %s", name),
-					Changes: []wish.Change{{Kind: proposal.EffectAccounts, Fields: wish.Values{"year": a}}},
+					Changes: []command.Change{{Kind: proposal.EffectAccounts, Fields: command.Values{"year": a}}},
 				}, "proposal opened", shared.VoteHint)
 			},
 		},

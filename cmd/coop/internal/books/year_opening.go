@@ -11,12 +11,12 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/service/years"
 	"coop/ui/api"
 )
 
 func yearOpeningCmd(t *cli.Terminal) *cobra.Command {
-	var q wish.ProposeOpening
+	var q years.ProposeOpening
 	var dryRun bool
 	var choices []string
 	c := &cobra.Command{
@@ -50,7 +50,7 @@ left. A later sheet replaces the lines that it has.`,
 }
 
 func previewOpening(
-	t *cli.Terminal, ctx context.Context, q wish.ProposeOpening, file string, choices []string,
+	t *cli.Terminal, ctx context.Context, q years.ProposeOpening, file string, choices []string,
 ) (out api.OpeningSheetResponse, err error) {
 	if q.Table, err = t.ReadTable(file); err != nil {
 		return out, err

@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
@@ -34,7 +34,7 @@ func CallRoute[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q 
 }
 
 // Do executes a command.
-func (t *Terminal) Do(ctx context.Context, cmd wish.Command) (out api.CommandResult, err error) {
+func (t *Terminal) Do(ctx context.Context, cmd command.Command) (out api.CommandResult, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
 		out, err = c.Do(ctx, cmd)
 		return err
@@ -43,7 +43,7 @@ func (t *Terminal) Do(ctx context.Context, cmd wish.Command) (out api.CommandRes
 }
 
 // Try returns the error that a command would fail with, or nil. It signs nothing.
-func (t *Terminal) Try(ctx context.Context, cmd wish.Command) error {
+func (t *Terminal) Try(ctx context.Context, cmd command.Command) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error { return c.Try(ctx, cmd) })
 }
 

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
@@ -120,7 +120,7 @@ func (in *Inputs) fill(t *Terminal, a []string) error {
 }
 
 // SignCmd completes c as a command that signs a W, and then prints the confirmation done and the next steps.
-func SignCmd[W wish.Command](
+func SignCmd[W command.Command](
 	t *Terminal, c *cobra.Command, bind func(*W, *Inputs), done string, next ...string,
 ) *cobra.Command {
 	return Declare(t, c, bind, func(ctx context.Context, cmd W) error { return t.Sign(ctx, cmd, done, next...) })

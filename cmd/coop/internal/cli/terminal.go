@@ -17,7 +17,7 @@ import (
 	"coop/cmd/coop/internal/layout"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
@@ -143,13 +143,13 @@ func (t *Terminal) WarnIfRejected(why *api.Localized) {
 }
 
 // Sign executes a command and prints the result. See [Terminal.PrintSigned].
-func (t *Terminal) Sign(ctx context.Context, cmd wish.Command, did string, next ...string) error {
+func (t *Terminal) Sign(ctx context.Context, cmd command.Command, did string, next ...string) error {
 	return t.SignAndDescribe(ctx, cmd, func(api.CommandResult) string { return did }, next...)
 }
 
 // SignAndDescribe is like [Terminal.Sign], with a confirmation that depends on the result.
 func (t *Terminal) SignAndDescribe(
-	ctx context.Context, cmd wish.Command, did func(api.CommandResult) string, next ...string,
+	ctx context.Context, cmd command.Command, did func(api.CommandResult) string, next ...string,
 ) error {
 	m, err := t.Do(ctx, cmd)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/sharedfolder"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/peers"
 	"coop/ui/api"
 )
 
@@ -65,7 +65,7 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 		return err
 	}
 	return t.PrintResult(out, func() {
-		restored := func(task api.Task) bool { return task.Kind == string(desk.TaskRemoveDevice) }
+		restored := func(task api.Task) bool { return task.Kind == string(peers.TaskRemoveDevice) }
 		reportFolderSync(t, before, now, out, !now.Joined || slices.ContainsFunc(status.Tasks, restored))
 		t.Warn(status.Damage)
 		t.Warn(status.Clock)

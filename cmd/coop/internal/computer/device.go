@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/people"
-	"coop/node/wish"
+	"coop/node/service/computer"
 	"coop/ui/api"
 )
 
@@ -66,7 +66,7 @@ copies sign changes, the co-op blocks this device, including both copies.`,
 }
 
 func deviceRevokeCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.RevokeDevice
+	var cmd computer.RevokeDevice
 	var words string
 	c := &cobra.Command{
 		Use: "remove NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
@@ -115,7 +115,7 @@ Unless you run the command on the teller itself, this requires your recovery phr
 			if err != nil {
 				return err
 			}
-			return t.Sign(c.Context(), wish.PassSeat{To: a[0], Words: phrase}, t.Tr("made %s a teller", a[0]))
+			return t.Sign(c.Context(), computer.PassSeat{To: a[0], Words: phrase}, t.Tr("made %s a teller", a[0]))
 		},
 	}
 	phraseFlag(c, &words)

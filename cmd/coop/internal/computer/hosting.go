@@ -10,7 +10,7 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/cmd/internal/hosting"
 	"coop/crdt/reason"
-	"coop/node/wish"
+	"coop/node/service/computer"
 	"coop/ui/api"
 )
 
@@ -25,7 +25,7 @@ func addHostingCommands(t *cli.Terminal, root *cobra.Command) {
 		&cobra.Command{
 			Use: "remove", Short: "Propose removing the always-on node", Args: cli.Args(cobra.NoArgs),
 			RunE: func(c *cobra.Command, _ []string) error {
-				cmd := wish.RemoveHost{Title: t.Tr("Remove the always-on node")}
+				cmd := computer.RemoveHost{Title: t.Tr("Remove the always-on node")}
 				return t.Sign(c.Context(), cmd, "proposal opened", shared.VoteHint)
 			},
 		},
@@ -46,7 +46,7 @@ func addHostingCommands(t *cli.Terminal, root *cobra.Command) {
 }
 
 func hostAddCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.AddHost
+	var cmd computer.AddHost
 	var yes bool
 	c := &cobra.Command{
 		Use: "add NAME", Short: "Connect to a new always-on node and propose it to the members",
@@ -59,7 +59,7 @@ func hostAddCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func addHost(t *cli.Terminal, ctx context.Context, name string, cmd wish.AddHost, yes bool) error {
+func addHost(t *cli.Terminal, ctx context.Context, name string, cmd computer.AddHost, yes bool) error {
 	found, err := cli.CallRoute(t, ctx, api.ConnectHostRoute, api.ConnectHostRequest{Name: name})
 	if err != nil {
 		return err

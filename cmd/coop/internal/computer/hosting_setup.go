@@ -18,11 +18,11 @@ import (
 	"coop/cmd/internal/hosting"
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/health"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
+	"coop/node/view"
 	"coop/sync/p2p"
 	"coop/ui/api"
 )
@@ -156,7 +156,7 @@ func joinAsHost(t *cli.Terminal, ctx context.Context, dir string, f hostFlags) (
 	} else {
 		renameHost(t, dataDir, f.Domain())
 	}
-	return desk.WordsOf(dataDir.Secrets().JoinRequest), err
+	return view.WordsOf(dataDir.Secrets().JoinRequest), err
 }
 
 // renameHost corrects the name in a join request that has not been approved yet. If the invitation has expired, the
@@ -164,7 +164,7 @@ func joinAsHost(t *cli.Terminal, ctx context.Context, dir string, f hostFlags) (
 func renameHost(t *cli.Terminal, dataDir *keys.DataDir, name string) {
 	secrets := dataDir.Secrets()
 	request, err := member.ParseJoinRequest(secrets.JoinRequest)
-	if err != nil || secrets.Kept.Joined || request.DeviceName != desk.HostDeviceName || request.Name == name {
+	if err != nil || secrets.Kept.Joined || request.DeviceName != view.HostDeviceName || request.Name == name {
 		return
 	}
 	_, _ = host.Fill(dataDir, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
@@ -176,7 +176,7 @@ func renameHost(t *cli.Terminal, dataDir *keys.DataDir, name string) {
 // the node has nothing to recover.
 func readHostInvitation(t *cli.Terminal, dataDir *keys.DataDir, f hostFlags) (err error) {
 	t.Note("  this computer needs an invitation from your co-op")
-	in := start.JoinAs{As: f.Domain(), Device: desk.HostDeviceName}
+	in := start.JoinAs{As: f.Domain(), Device: view.HostDeviceName}
 	if in.Code, err = readInviteCode(t, "-"); err != nil {
 		return err
 	}

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service"
 	"coop/ui/api"
 )
 
@@ -20,7 +20,7 @@ func addMenuCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "set", Short: "Show or hide parts, as a membership admin",
 			Example: "coop parts set --main orders --hide shares,dividends",
-		}, func(cmd *wish.ChooseParts, in *cli.Inputs) {
+		}, func(cmd *service.ChooseParts, in *cli.Inputs) {
 			in.StringVar(&cmd.Main, "main", "", "the main job: orders, shop, shifts, offers or hours")
 			in.StringSliceVar(&cmd.Show, "show", nil, "parts to show, separated by commas")
 			in.StringSliceVar(&cmd.Hide, "hide", nil, "parts to hide, separated by commas")

@@ -13,8 +13,8 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/peers"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -67,7 +67,7 @@ func printPeers(t *cli.Terminal, out api.PeersResponse) {
 		if b.Heard != nil {
 			seen = t.When(*b.Heard)
 		}
-		if b.Lacks == desk.LacksMost {
+		if b.Lacks == peers.LacksMost {
 			missing += "+"
 		}
 		t.Note("  %s/%s: changes it may lack: %s; last seen: %s", cli.NameOf(&b.Member), cli.Line(b.Device),

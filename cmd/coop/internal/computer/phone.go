@@ -18,7 +18,7 @@ import (
 	"coop/cmd/internal/apphost"
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web"
 )
@@ -51,7 +51,7 @@ their data under the address from which they installed the app, so choose it onc
 			case err != nil:
 				return err
 			case remove || address != "":
-				cmd := wish.OpenProposal{
+				cmd := decide.OpenProposal{
 					Title:   t.Tr("Address of the phone app"),
 					Effects: []string{"bylaw:" + member.AppAddress + "=" + address},
 				}

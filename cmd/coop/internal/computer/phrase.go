@@ -17,8 +17,8 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
 	"coop/node/format/charset"
+	"coop/node/service/computer"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -63,7 +63,7 @@ phrase and devices. Keep it safe, in a different place from your recovery phrase
 					t.Note("  next: write this phrase on paper, then activate it: coop words spare --spare-words -")
 				})
 			}
-			var cmd wish.NameSpare
+			var cmd computer.NameSpare
 			if cmd.Spare, err = readPhrase(t, paper, sparePhrasePrompt); err != nil {
 				return err
 			}

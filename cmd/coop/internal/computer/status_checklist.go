@@ -5,78 +5,78 @@ import (
 	"slices"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/desk"
+	"coop/node/service"
 	"coop/ui/api"
 )
 
 // checklistSteps says, for each step of the checklist, what to do, why it matters and which command does it.
 var checklistSteps = map[string]struct{ title, why, command string }{
-	desk.StepInvite: {
+	service.StepInvite: {
 		cli.Msg("Invite people"), cli.Msg("They join as guests, who can post and be paid but have no credit."),
 		"coop invite",
 	},
-	desk.StepMembers: {
+	service.StepMembers: {
 		cli.Msg("Make them members"), cli.Msg("Only members can vote."), "coop member propose NAME",
 	},
-	desk.StepPhrase: {
+	service.StepPhrase: {
 		cli.Msg("Write down your recovery phrase"), cli.Msg("You need it if you lose this computer."),
 		"coop words show; coop words forget",
 	},
-	desk.StepPost: {
+	service.StepPost: {
 		cli.Msg("Post an offer or a request"), cli.Msg("Listings show others what they can trade with you."),
 		"coop listing add --offer --title TITLE",
 	},
-	desk.StepBank: {
+	service.StepBank: {
 		cli.Msg("Add the bank account"),
 		cli.Msg("Members top up their balances there. You propose the account, and a vote adds it."),
 		"coop bank add NAME --iban IBAN",
 	},
-	desk.StepSupplier: {
+	service.StepSupplier: {
 		cli.Msg("Add a supplier and its articles"),
 		cli.Msg("Import a price list, or enter a few articles by hand."),
 		"coop supplier import FILE",
 	},
-	desk.StepOrder: {
+	service.StepOrder: {
 		cli.Msg("Open the first order"),
 		cli.Msg("Set a deadline and a pickup time. Members then fill their baskets."),
 		"coop order open --supplier NAME",
 	},
-	desk.StepShelf: {
+	service.StepShelf: {
 		cli.Msg("Stock the shop"),
 		cli.Msg("Members book what they take, and pay from their balances."),
 		"coop shelf stock CODE --price PRICE",
 	},
-	desk.StepShift: {
+	service.StepShift: {
 		cli.Msg("Plan the first shift"),
 		cli.Msg("Members sign up for the dates that suit them."),
 		"coop shift open --help",
 	},
-	desk.StepDecision: {
+	service.StepDecision: {
 		cli.Msg("Take your first decision"),
 		cli.Msg("Start with something small, such as the day of your team meeting."),
 		"coop proposal open --title TITLE",
 	},
-	desk.StepTopUp: {
+	service.StepTopUp: {
 		cli.Msg("Top up your balance"),
 		cli.Msg("Your purchases are paid from your balance."),
 		"coop bank top-up",
 	},
-	desk.StepBasket: {
+	service.StepBasket: {
 		cli.Msg("Fill your first basket"),
 		cli.Msg("You can change it until the order closes."),
 		"coop order list",
 	},
-	desk.StepExchange: {
+	service.StepExchange: {
 		cli.Msg("Make your first exchange"),
 		cli.Msg("Choose an offer from someone else and request it. You pay when it is done."),
 		"coop listing list",
 	},
-	desk.StepBoard: {
+	service.StepBoard: {
 		cli.Msg("Set up a board, if you want one"),
 		cli.Msg("A board decides routine matters without asking all members."),
 		"coop board --help",
 	},
-	desk.StepHours: {
+	service.StepHours: {
 		cli.Msg("Record your first hours"),
 		cli.Msg("They count once a second person confirms them."),
 		"coop hours add HOURS",
@@ -91,14 +91,14 @@ func printChecklist(t *cli.Terminal, list *api.Checklist, setup api.Setup) {
 	fmt.Fprintf(t.Out, "\n%s (%s)\n", t.Tr("Getting started"), dismissHint(t, list.Dismiss))
 	for _, step := range list.Steps {
 		text, known := checklistSteps[step.Name]
-		if step.Name == desk.StepMembers && setup.Endorses {
+		if step.Name == service.StepMembers && setup.Endorses {
 			text.command = "coop member endorse NAME"
 		}
 		switch title := t.Tr(text.title); {
 		case !known: // the node is newer than this command
 		case step.Done:
 			fmt.Fprintf(t.Out, "  [x] %s\n", title)
-		case step.Blocked && (step.Name == desk.StepOrder || step.Name == desk.StepBasket):
+		case step.Blocked && (step.Name == service.StepOrder || step.Name == service.StepBasket):
 			fmt.Fprintf(t.Out, "  [ ] %s\n", t.Tr("%s (not possible yet)", title))
 		case step.Blocked:
 			fmt.Fprintf(t.Out, "  [ ] %s\n", t.Tr("%s (needs more people first)", title))
@@ -110,5 +110,5 @@ func printChecklist(t *cli.Terminal, list *api.Checklist, setup api.Setup) {
 
 // asksToSavePhrase reports whether the checklist still asks the user to write down the recovery phrase.
 func asksToSavePhrase(list *api.Checklist) bool {
-	return list != nil && slices.Contains(list.Steps, api.Step{Name: desk.StepPhrase})
+	return list != nil && slices.Contains(list.Steps, api.Step{Name: service.StepPhrase})
 }

@@ -10,12 +10,20 @@ import (
 	"coop/cmd/coop/internal/people"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/books"
+	"coop/node/service/computer"
+	decisions "coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	membership "coop/node/service/people"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
 // findTaskFormat returns the format of a kind of task, or the zero format.
-func findTaskFormat(kind desk.TaskKind) shared.TaskFormat {
+func findTaskFormat(kind view.TaskKind) shared.TaskFormat {
 	for _, formats := range []shared.TaskFormats{basicTasks, people.HelperTasks, orders.SaleTasks, decide.SecretTasks} {
 		if format, ok := formats[kind]; ok {
 			return format
@@ -25,34 +33,34 @@ func findTaskFormat(kind desk.TaskKind) shared.TaskFormat {
 }
 
 var basicTasks = shared.TaskFormats{
-	desk.TaskVote:    {Label: cli.Msg("vote"), ListAll: "coop proposal list", Print: printVoteTask},
-	desk.TaskConfirm: {Label: cli.Msg("accept"), ListAll: "coop ledger", Print: printConfirmTask},
-	desk.TaskAdmit:   {Label: cli.Msg("approve"), ListAll: "coop member waiting", Print: printAdmitTask},
-	desk.TaskSettle: {
+	decisions.TaskVote:   {Label: cli.Msg("vote"), ListAll: "coop proposal list", Print: printVoteTask},
+	payments.TaskConfirm: {Label: cli.Msg("accept"), ListAll: "coop ledger", Print: printConfirmTask},
+	membership.TaskAdmit: {Label: cli.Msg("approve"), ListAll: "coop member waiting", Print: printAdmitTask},
+	market.TaskSettle: {
 		Label: cli.Msg("conflict"), ListAll: "coop listing list --mine", Print: printSettleTask,
 	},
 
-	desk.TaskRemoveDevice:   {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},
-	desk.TaskReplacedDevice: {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},
-	desk.TaskReversal: {ListAll: "coop tellers reversals", Command: func(api.Status, api.Task) string {
+	peers.TaskRemoveDevice:     {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},
+	tellers.TaskReplacedDevice: {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},
+	tellers.TaskReversal: {ListAll: "coop tellers reversals", Command: func(api.Status, api.Task) string {
 		return "coop tellers reversals"
 	}},
-	desk.TaskMoreTellers:     {Command: commandInHint},
-	desk.TaskMoveSeat:        {Label: cli.Msg("device"), Command: commandInHint},
-	desk.TaskDeletePhrase:    {Command: func(api.Status, api.Task) string { return "coop words forget" }},
-	desk.TaskUpdate:          {Command: func(api.Status, api.Task) string { return "coop --version" }},
-	desk.TaskSignReplacement: {Command: func(api.Status, api.Task) string { return "coop tellers sign FILE" }},
-	desk.TaskSyncFromHome:    {Command: func(api.Status, api.Task) string { return "coop up --from-home" }},
-	desk.TaskPayAgain:        {Command: repeatPaymentCommand("pay")},
-	desk.TaskRequestAgain:    {Command: repeatPaymentCommand("request")},
-	desk.TaskRedo:            {Command: func(api.Status, api.Task) string { return "coop problems" }},
-	desk.TaskPayExpense: {Label: cli.Msg("to pay"), Command: func(_ api.Status, task api.Task) string {
+	tellers.TaskMoreTellers:      {Command: commandInHint},
+	computer.TaskMoveSeat:        {Label: cli.Msg("device"), Command: commandInHint},
+	computer.TaskDeletePhrase:    {Command: func(api.Status, api.Task) string { return "coop words forget" }},
+	computer.TaskUpdate:          {Command: func(api.Status, api.Task) string { return "coop --version" }},
+	computer.TaskSignReplacement: {Command: func(api.Status, api.Task) string { return "coop tellers sign FILE" }},
+	computer.TaskSyncFromHome:    {Command: func(api.Status, api.Task) string { return "coop up --from-home" }},
+	computer.TaskPayAgain:        {Command: repeatPaymentCommand("pay")},
+	computer.TaskRequestAgain:    {Command: repeatPaymentCommand("request")},
+	computer.TaskRedo:            {Command: func(api.Status, api.Task) string { return "coop problems" }},
+	books.TaskPayExpense: {Label: cli.Msg("to pay"), Command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger instalment %s --line %d", task.Budget.Proposal.Short(), task.Budget.Line)
 	}},
-	desk.TaskFinalBalance: {ListAll: "coop ledger", Command: func(_ api.Status, task api.Task) string {
+	books.TaskFinalBalance: {ListAll: "coop ledger", Command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger statement %s --unit %s", task.People[0].ID.Short(), task.Amounts[0].Unit)
 	}},
-	desk.TaskProposeMembers: {Label: cli.Msg("guests"), Command: func(s api.Status, task api.Task) string {
+	membership.TaskProposeMembers: {Label: cli.Msg("guests"), Command: func(s api.Status, task api.Task) string {
 		if s.Setup.Endorses {
 			return "coop member endorse " + task.People[0].ID.Short()
 		}
@@ -89,7 +97,7 @@ func removeDeviceCommand(s api.Status, task api.Task) string {
 // offerDeviceRemoval ends a recovery by naming the user's earlier devices, each with the command that removes it.
 func offerDeviceRemoval(t *cli.Terminal, s api.Status) {
 	for _, task := range s.Tasks {
-		if task.Kind == string(desk.TaskRemoveDevice) {
+		if task.Kind == string(peers.TaskRemoveDevice) {
 			t.Note("! %s", task.What.Text)
 			t.Note("  next: %s", removeDeviceCommand(s, task))
 		}

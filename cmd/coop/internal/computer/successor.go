@@ -11,11 +11,11 @@ import (
 	"coop/cmd/internal/host"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
 	"coop/node/successor"
+	"coop/node/view"
 )
 
 // predecessorPhrase returns the recovery phrase that the user keeps in the successor. It prompts for the phrase if the
@@ -100,7 +100,7 @@ type founding struct {
 }
 
 func (s *runningNode) founding() (f founding, err error) {
-	asked := s.Node.Read(s.Context(), func(v *desk.View) {
+	asked := s.Node.Read(s.Context(), func(v *view.View) {
 		f.coop, f.me = v.State.People.Coop, v.Me.ID
 		f.Founding, err = member.ParseFounding(v.Load(0).Body)
 	})

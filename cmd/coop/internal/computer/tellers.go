@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/tellers"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -106,7 +106,7 @@ returning teller or a second replacement can undo it. Collect spare signatures w
 
 func tellersReplaceCmd(t *cli.Terminal) *cobra.Command {
 	var yes bool
-	var in wish.ReplaceTellers
+	var in tellers.ReplaceTellers
 	c := &cobra.Command{
 		Use: "replace FILE WHO… --yes", Short: "Start replacing tellers who are permanently unavailable",
 		Args: cli.Args(cobra.MinimumNArgs(2)),
@@ -141,7 +141,7 @@ takes effect as soon as enough have signed.
 
 func tellersSignCmd(t *cli.Terminal) *cobra.Command {
 	var yes bool
-	var in wish.SignForcedChange
+	var in tellers.SignForcedChange
 	c := &cobra.Command{
 		Use: "sign FILE [--yes]", Short: "Review or sign a teller replacement", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Shows the replacement in FILE. With --yes, adds your signature to the file. The replacement

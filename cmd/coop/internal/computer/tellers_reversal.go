@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -20,7 +20,7 @@ func tellersReversalsCmd(t *cli.Terminal) *cobra.Command {
 func tellersRepeatCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "repeat ID", Short: "Propose a decision again that was undone",
-	}, func(cmd *wish.RepeatProposal, in *cli.Inputs) { in.Required(&cmd.ID) }, "proposed again", "coop vote ID yes")
+	}, func(cmd *decide.RepeatProposal, in *cli.Inputs) { in.Required(&cmd.ID) }, "proposed again", "coop vote ID yes")
 }
 
 func printReversals(t *cli.Terminal, out api.ReversalsResponse) {

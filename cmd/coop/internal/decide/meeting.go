@@ -12,7 +12,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -46,7 +46,7 @@ func meetingCallCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "call", Short: "Give notice of a meeting",
 		Example: `coop meeting call --title AGM --from "2027-03-04 18:00" --secretary Bo --agenda - < agenda.md`,
-	}, func(cmd *wish.CallMeeting, in *cli.Inputs) {
+	}, func(cmd *decide.CallMeeting, in *cli.Inputs) {
 		in.StringVar(&cmd.Title, "title", "", "the name of the meeting")
 		in.StringVar(&cmd.Start, "from", "", "its date and start time")
 		in.StringVar(&cmd.End, "until", "", "the time at which it ends")
@@ -61,7 +61,7 @@ func meetingCallCmd(t *cli.Terminal) *cobra.Command {
 func meetingAppointCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "appoint ID", Short: "Change the chair or secretary of a meeting",
-	}, func(cmd *wish.AppointOfficers, in *cli.Inputs) {
+	}, func(cmd *decide.AppointOfficers, in *cli.Inputs) {
 		in.Required(&cmd.Meeting)
 		officerFlags(in.Cmd, &cmd.Chair, &cmd.Secretary)
 	}, "meeting updated")
@@ -70,7 +70,7 @@ func meetingAppointCmd(t *cli.Terminal) *cobra.Command {
 func meetingAttendCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "attend ID", Short: "Record that you are present at a meeting",
-	}, func(cmd *wish.AttendMeeting, in *cli.Inputs) {
+	}, func(cmd *decide.AttendMeeting, in *cli.Inputs) {
 		in.Required(&cmd.Meeting)
 		in.BoolVar(&cmd.Absent, "absent", false, "withdraw your attendance")
 	}, "attendance recorded")
@@ -79,14 +79,14 @@ func meetingAttendCmd(t *cli.Terminal) *cobra.Command {
 func meetingWriteCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "write ID TEXT", Short: "Replace the text of a meeting's minutes",
-	}, func(cmd *wish.WriteMinutes, in *cli.Inputs) {
+	}, func(cmd *decide.WriteMinutes, in *cli.Inputs) {
 		in.Required(&cmd.Meeting, &cmd.Text)
 		in.OrStdin(&cmd.Text)
 	}, "minutes saved")
 }
 
 func meetingSignCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.SignMinutes
+	var cmd decide.SignMinutes
 	var version []string
 	f := finalStep{Terminal: t}
 	c := &cobra.Command{
@@ -117,7 +117,7 @@ func meetingCorrectCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "correct ID [TEXT]", Short: "Add a correction to signed minutes",
 		Long: "The correction follows the signed text once the chair and the secretary have signed it.",
-	}, func(cmd *wish.CorrectMinutes, in *cli.Inputs) {
+	}, func(cmd *decide.CorrectMinutes, in *cli.Inputs) {
 		in.Required(&cmd.Meeting)
 		in.Optional(&cmd.Text)
 		in.StringVar(&cmd.Confirm, "confirm", "", "sign the correction that has this ID")

@@ -7,8 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -28,8 +27,8 @@ func outcomeCmd(t *cli.Terminal) *cobra.Command {
 
 func outcomeState(t *cli.Terminal, state string) string {
 	return t.PipedOr(state, map[string]string{
-		desk.OutcomePlanned: t.Tr("not started"), desk.OutcomeStarted: t.Tr("under way"),
-		desk.OutcomeDone: t.Tr("carried out"), desk.OutcomeDropped: t.Tr("will not be carried out"),
+		decide.OutcomePlanned: t.Tr("not started"), decide.OutcomeStarted: t.Tr("under way"),
+		decide.OutcomeDone: t.Tr("carried out"), decide.OutcomeDropped: t.Tr("will not be carried out"),
 	}[state])
 }
 
@@ -61,7 +60,7 @@ func outcomeReportCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "report ID", Short: "Report progress on a decision",
 		Example: `coop outcome report k3fabcde --progress 40 --review 2027-05-01 --text "Two quotes are in"`,
-	}, func(cmd *wish.ReportOutcome, in *cli.Inputs) {
+	}, func(cmd *decide.ReportOutcome, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.StringVar(&cmd.Text, "text", "", "what has happened")
 		in.OrStdin(&cmd.Text)

@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/format/charset"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -25,24 +25,24 @@ func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
 		meetingConcludeCmd(t),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "reorder PROPOSAL [NEXT]", Short: "Move a proposal before another on the agenda, or to its end",
-		}, func(cmd *wish.ReorderItem, in *cli.Inputs) {
+		}, func(cmd *decide.ReorderItem, in *cli.Inputs) {
 			in.Required(&cmd.Proposal)
 			in.Optional(&cmd.Before)
 		}, "agenda updated"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "witness PROPOSAL", Short: "Confirm a disputed count, or your board's decision",
 			Long: "Confirming your board's decision is final: it is your signature, and you cannot take it back.",
-		}, func(cmd *wish.WitnessCount, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "count signed"),
+		}, func(cmd *decide.WitnessCount, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "count signed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "demand PROPOSAL", Short: "Demand that a vote in the room is repeated in the app",
-		}, func(cmd *wish.DemandVote, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "request signed"),
+		}, func(cmd *decide.DemandVote, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "request signed"),
 	)
 }
 
 func meetingMoveCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "edit ID", SuggestFor: []string{"move"}, Short: "Change the time, place or agenda of a meeting",
-	}, func(cmd *wish.MoveMeeting, in *cli.Inputs) {
+	}, func(cmd *decide.MoveMeeting, in *cli.Inputs) {
 		in.Required(&cmd.Meeting)
 		in.StringVar(&cmd.Start, "from", "", "its date and start time")
 		in.StringVar(&cmd.End, "until", "", "the time at which it ends")
@@ -56,7 +56,7 @@ func meetingMoveCmd(t *cli.Terminal) *cobra.Command {
 func meetingAmendCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "amend PROPOSAL", Short: "Record an amendment from the floor",
-	}, func(cmd *wish.AmendItem, in *cli.Inputs) {
+	}, func(cmd *decide.AmendItem, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.StringVar(&cmd.Title, "title", "", "the motion's new title")
 		in.StringVar(&cmd.Text, "text", "", "its complete new text, or - to read standard input")
@@ -68,7 +68,7 @@ func meetingAmendCmd(t *cli.Terminal) *cobra.Command {
 func meetingNominateCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "nominate PROPOSAL [WHO]", Short: "Add a candidate to a meeting's election",
-	}, func(cmd *wish.NominateCandidate, in *cli.Inputs) {
+	}, func(cmd *decide.NominateCandidate, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.Optional(&cmd.Person)
 		in.BoolVar(&cmd.Withdraw, "withdraw", false, "withdraw the candidate")
@@ -78,18 +78,18 @@ func meetingNominateCmd(t *cli.Terminal) *cobra.Command {
 func meetingProxyVoteCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "vote-for PROPOSAL WHO CHOICE...", Short: "Vote separately for someone whose proxy you hold",
-	}, func(cmd *wish.VoteByProxy, in *cli.Inputs) {
+	}, func(cmd *decide.VoteByProxy, in *cli.Inputs) {
 		in.Required(&cmd.Proposal, &cmd.Grantor)
 		in.Remaining(&cmd.Choices, 1)
 		in.StringVar(&cmd.Reason, "note", "", "their reason, which all members can read")
-	}, func(ctx context.Context, cmd wish.VoteByProxy) error { return castProxyVote(t, ctx, cmd) })
+	}, func(ctx context.Context, cmd decide.VoteByProxy) error { return castProxyVote(t, ctx, cmd) })
 }
 
 func meetingRollCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "roll ID", Short: "Sign the attendance list, as a scrutineer",
 		Long: "It counts when a second scrutineer has signed the same.",
-	}, func(cmd *wish.SignAttendance, in *cli.Inputs) {
+	}, func(cmd *decide.SignAttendance, in *cli.Inputs) {
 		in.Required(&cmd.Meeting)
 		in.StringArrayVar(&cmd.Present, "present", nil, "someone who was present; repeat it to give the whole list")
 		in.StringArrayVar(&cmd.Proxies, "proxy", nil, "a written proxy, as MEMBER=HOLDER")
@@ -103,7 +103,7 @@ func meetingCountCmd(t *cli.Terminal) *cobra.Command {
 		Use: "count PROPOSAL [CHOICE=N]...", Short: "Sign the votes cast in the room, as a scrutineer",
 		Long:    "It counts when a second scrutineer has signed the same.",
 		Example: "coop meeting count 5k2mq7xa yes=41 no=6 abstain=3",
-	}, func(cmd *wish.SignCount, in *cli.Inputs) {
+	}, func(cmd *decide.SignCount, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.Remaining(&cmd.Totals, 0)
 		in.BoolVar(&cmd.OnPaper, "paper", false, "the vote was on paper, not by a show of hands")
@@ -119,7 +119,7 @@ func meetingCountCmd(t *cli.Terminal) *cobra.Command {
 		in.StringVar(&cmd.CastingVote, "casting-vote", "", "the chair's vote on a tied motion: yes or no")
 		in.Uint32Var(&cmd.Lot, "lot", 0, "a number drawn in the room, to break ties")
 		in.StringVar(&cmd.Confirm, "confirm", "", "sign what another scrutineer entered under this ID")
-	}, func(ctx context.Context, cmd wish.SignCount) error {
+	}, func(ctx context.Context, cmd decide.SignCount) error {
 		if path != "" {
 			file, err := t.ReadInput(path, maxPapersBytes)
 			if len(file) > maxPapersBytes {

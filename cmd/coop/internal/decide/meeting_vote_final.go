@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -63,15 +63,15 @@ func meetingConcludeCmd(t *cli.Terminal) *cobra.Command {
 		Long: "The vote ends when both the chair and the secretary have done this.",
 		Example: `coop meeting conclude 5k2mq7xa
 coop meeting conclude 5k2mq7xa Ana=yes Bo=yes Cy=no --note "Cy=It costs too much"`,
-	}, func(cmd *wish.ConcludeItem, in *cli.Inputs) {
+	}, func(cmd *decide.ConcludeItem, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.Remaining(&votes, 0)
 		in.StringArrayVar(&notes, "note", nil, "a board member's reason for their vote, as WHO=TEXT")
 		in.StringVar(&casting, "casting-vote", "", "the chair's vote on a tied motion: yes or no")
 		in.BoolVar(&onPaper, "paper", false, "a board voted in secret; give the totals as CHOICE=N")
 		cli.YesFlag(in.Cmd, &f.yes)
-	}, func(ctx context.Context, cmd wish.ConcludeItem) (err error) {
-		cmd.Room = new(wish.BoardVotes)
+	}, func(ctx context.Context, cmd decide.ConcludeItem) (err error) {
+		cmd.Room = new(decide.BoardVotes)
 		if onPaper {
 			cmd.Room.Papers = votes
 		} else if cmd.Room.Votes, err = readDirectorVotes(votes, notes); err != nil {
@@ -119,17 +119,17 @@ func previewConclusion(t *cli.Terminal, item *api.AgendaItem, votes []string) {
 	}
 }
 
-func readDirectorVotes(votes, notes []string) (all []wish.DirectorVote, err error) {
+func readDirectorVotes(votes, notes []string) (all []decide.DirectorVote, err error) {
 	for _, typed := range votes {
 		who, choice, ok := strings.Cut(typed, "=")
 		if !ok {
 			return nil, cli.UsageError("write a board member's vote as WHO=CHOICE, such as Ana=yes")
 		}
-		all = append(all, wish.DirectorVote{Director: who, Choices: []string{choice}})
+		all = append(all, decide.DirectorVote{Director: who, Choices: []string{choice}})
 	}
 	for _, typed := range notes {
 		who, why, _ := strings.Cut(typed, "=")
-		i := slices.IndexFunc(all, func(v wish.DirectorVote) bool { return strings.EqualFold(v.Director, who) })
+		i := slices.IndexFunc(all, func(v decide.DirectorVote) bool { return strings.EqualFold(v.Director, who) })
 		if i < 0 {
 			return nil, cli.UsageError("--note takes WHO=TEXT for someone whose vote you have given")
 		}
@@ -142,11 +142,11 @@ func meetingPostponeCmd(t *cli.Terminal) *cobra.Command {
 	f := finalStep{Terminal: t}
 	return cli.Declare(t, &cobra.Command{
 		Use: "postpone PROPOSAL", Short: "Take a proposal off the agenda, or to another meeting",
-	}, func(cmd *wish.PostponeItem, in *cli.Inputs) {
+	}, func(cmd *decide.PostponeItem, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.StringVar(&cmd.Meeting, "meeting", "", "the meeting that takes it up")
 		cli.YesFlag(in.Cmd, &f.yes)
-	}, func(ctx context.Context, cmd wish.PostponeItem) error {
+	}, func(ctx context.Context, cmd decide.PostponeItem) error {
 		if _, ok := f.previewItem(ctx, cmd.Proposal); ok {
 			if err := f.confirm(cli.Msg("Postpone it and discard its votes?")); err != nil {
 				return err
@@ -160,10 +160,10 @@ func meetingCancelCmd(t *cli.Terminal) *cobra.Command {
 	f := finalStep{Terminal: t}
 	return cli.Declare(t, &cobra.Command{
 		Use: "cancel ID", Short: "Cancel a meeting that you called",
-	}, func(cmd *wish.CancelMeeting, in *cli.Inputs) {
+	}, func(cmd *decide.CancelMeeting, in *cli.Inputs) {
 		in.Required(&cmd.Meeting)
 		cli.YesFlag(in.Cmd, &f.yes)
-	}, func(ctx context.Context, cmd wish.CancelMeeting) error {
+	}, func(ctx context.Context, cmd decide.CancelMeeting) error {
 		m, err := cli.CallRoute(t, ctx, api.MeetingRoute, api.IDRequest{ID: cmd.Meeting})
 		if err == nil && f.previewLapses(m) {
 			if err := f.confirm(cli.Msg("Cancel the meeting?")); err != nil {

@@ -10,7 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/record"
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -28,7 +28,7 @@ func addPollCommands(t *cli.Terminal, root *cobra.Command) {
 // pollFlags holds the flags of "proposal open" that describe options.
 type pollFlags struct{ options, candidates, effects []string }
 
-func (f *pollFlags) add(fs *pflag.FlagSet, cmd *wish.OpenProposal) {
+func (f *pollFlags) add(fs *pflag.FlagSet, cmd *decide.OpenProposal) {
 	fs.StringVar(&cmd.Type, "type", "", `the type of poll; see "coop proposal types" (default: yes, no or abstain)`)
 	fs.StringArrayVar(&f.options, "option", nil, `an option, or a time such as "2027-01-14 18:00-20:00" (repeatable)`)
 	fs.StringArrayVar(&f.candidates, "candidate", nil, "a member as an option (repeatable)")
@@ -43,12 +43,12 @@ func (f *pollFlags) add(fs *pflag.FlagSet, cmd *wish.OpenProposal) {
 }
 
 // pollOptions returns the options that the flags describe.
-func (f *pollFlags) pollOptions() (all []wish.PollOption, err error) {
+func (f *pollFlags) pollOptions() (all []decide.PollOption, err error) {
 	for _, text := range f.options {
-		all = append(all, wish.PollOption{Text: text})
+		all = append(all, decide.PollOption{Text: text})
 	}
 	for _, name := range f.candidates {
-		all = append(all, wish.PollOption{Person: name})
+		all = append(all, decide.PollOption{Person: name})
 	}
 	for _, typed := range f.effects {
 		number, effect, _ := strings.Cut(typed, "=")

@@ -7,8 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -27,7 +26,7 @@ func amendmentCmd(t *cli.Terminal) *cobra.Command {
 func amendmentProposeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "propose PROPOSAL --text T", Short: "Propose another text for an open proposal",
-	}, func(cmd *wish.ProposeAmendment, in *cli.Inputs) {
+	}, func(cmd *decide.ProposeAmendment, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.StringVar(&cmd.Text, "text", "", "the complete new text (- reads standard input)")
 		in.StringVar(&cmd.Reason, "note", "", "why the text should change")
@@ -59,12 +58,12 @@ func amendmentStatus(t *cli.Terminal, a api.Amendment) string {
 	case "defeated":
 		return t.Tr("not carried at the meeting")
 	}
-	switch desk.AmendmentStatus(a.Status) {
-	case desk.AmendmentAccepted:
+	switch decide.AmendmentStatus(a.Status) {
+	case decide.AmendmentAccepted:
 		return t.Tr("accepted as revision %d", a.Base+1)
-	case desk.AmendmentRefused:
+	case decide.AmendmentRefused:
 		return t.Tr("refused by the author")
-	case desk.AmendmentOutdated:
+	case decide.AmendmentOutdated:
 		return t.Tr("can no longer be accepted")
 	}
 	return t.Tr("waiting for an answer")
@@ -75,7 +74,7 @@ func amendmentAcceptCmd(t *cli.Terminal) *cobra.Command {
 		Use: "accept ID", Short: "Accept an amendment to your proposal",
 		Long: `Replaces the text of your proposal and asks everyone to vote again. Votes against it keep
 counting until they are changed. If the author has left, three voters can accept instead.`,
-	}, func(cmd *wish.AcceptAmendment, in *cli.Inputs) {
+	}, func(cmd *decide.AcceptAmendment, in *cli.Inputs) {
 		in.Required(&cmd.Amendment)
 		in.IntVar(&cmd.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
 	}, "you accepted the amendment")
@@ -84,7 +83,7 @@ counting until they are changed. If the author has left, three voters can accept
 func amendmentRefuseCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "decline ID", SuggestFor: []string{"refuse"}, Short: "Decline an amendment to your proposal",
-	}, func(cmd *wish.RefuseAmendment, in *cli.Inputs) {
+	}, func(cmd *decide.RefuseAmendment, in *cli.Inputs) {
 		in.Required(&cmd.Amendment)
 		in.StringVar(&cmd.Note, "note", "", "why you decline it")
 	}, "amendment refused")
@@ -93,7 +92,7 @@ func amendmentRefuseCmd(t *cli.Terminal) *cobra.Command {
 func amendmentPromoteCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "promote ID", Short: "Start a separate vote on a refused amendment",
-	}, func(cmd *wish.PromoteAmendment, in *cli.Inputs) {
+	}, func(cmd *decide.PromoteAmendment, in *cli.Inputs) {
 		in.Required(&cmd.Amendment)
 		in.StringVar(&cmd.Title, "title", "", "a short title")
 		in.IntVar(&cmd.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")

@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -16,7 +16,7 @@ func discussionCmd(t *cli.Terminal) *cobra.Command {
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{
 			Use: "open --title T [--text T]", SuggestFor: []string{"start"}, Short: "Start a discussion",
-		}, func(cmd *wish.StartDiscussion, in *cli.Inputs) {
+		}, func(cmd *decide.StartDiscussion, in *cli.Inputs) {
 			in.StringVar(&cmd.Title, "title", "", "a short title")
 			in.StringVar(&cmd.Text, "text", "", "the text, in Markdown (- reads standard input)")
 			in.OrStdin(&cmd.Text)

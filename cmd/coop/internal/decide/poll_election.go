@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/rules/tally"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -28,7 +28,7 @@ mandate first: coop proposal open --title T --effect mandate:treasurer,1,elect,N
 }
 
 // addElectionFlags adds the flags that both steps of an election have.
-func addElectionFlags(c *cobra.Command, cmd *wish.OpenProposal) {
+func addElectionFlags(c *cobra.Command, cmd *decide.OpenProposal) {
 	c.Flags().StringVar(&cmd.Title, "title", "", "a short title")
 	c.Flags().StringVar(&cmd.Text, "text", "", "the text, in Markdown (- reads standard input)")
 	c.Flags().IntVar(&cmd.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
@@ -36,7 +36,7 @@ func addElectionFlags(c *cobra.Command, cmd *wish.OpenProposal) {
 }
 
 func electionNominationsCmd(t *cli.Terminal) *cobra.Command {
-	cmd := wish.OpenProposal{Type: string(tally.TypeOptIn)}
+	cmd := decide.OpenProposal{Type: string(tally.TypeOptIn)}
 	c := &cobra.Command{
 		Use: "nominations ROLE", Short: "Ask members to stand as candidates", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) (err error) {
@@ -52,7 +52,7 @@ func electionNominationsCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func electionOpenCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.OpenProposal
+	var cmd decide.OpenProposal
 	var everyone bool
 	c := &cobra.Command{
 		Use: "open ROLE", Short: "Start the election among the candidates", Args: cli.Args(cobra.ExactArgs(1)),

@@ -8,7 +8,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -20,42 +21,42 @@ func manageCmds(t *cli.Terminal) []*cobra.Command {
 	all := []*cobra.Command{
 		cli.Declare(t, &cobra.Command{
 			Use: "extend ID", Short: "Move the deadline of your proposal", Long: secondHelp,
-		}, func(cmd *wish.ExtendProposal, in *cli.Inputs) {
+		}, func(cmd *decide.ExtendProposal, in *cli.Inputs) {
 			in.Required(&cmd.Proposal)
 			in.IntVar(&cmd.Days, "days", 0, "how many days to add")
 			in.StringVar(&cmd.Closes, "until", "", `when voting ends, such as "2027-01-14 18:00"`)
 			in.StringVar(&cmd.Note, "note", "", "an explanation for the other members")
-		}, func(ctx context.Context, cmd wish.ExtendProposal) error {
+		}, func(ctx context.Context, cmd decide.ExtendProposal) error {
 			return signOrRequest(t, ctx, cmd, cmd.Proposal, t.Tr("deadline moved"))
 		}),
 		cli.Declare(t, &cobra.Command{
 			Use: "withdraw ID", Short: "Withdraw your proposal", Long: secondHelp,
-		}, func(cmd *wish.WithdrawPoll, in *cli.Inputs) {
+		}, func(cmd *decide.WithdrawPoll, in *cli.Inputs) {
 			in.Required(&cmd.Proposal)
 			in.StringVar(&cmd.Note, "note", "", "an explanation for the other members")
-		}, func(ctx context.Context, cmd wish.WithdrawPoll) error {
+		}, func(ctx context.Context, cmd decide.WithdrawPoll) error {
 			return signOrRequest(t, ctx, cmd, cmd.Proposal, t.Tr("proposal withdrawn"))
 		}),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "second ID", Short: "Agree that a proposal is extended or withdrawn",
-		}, func(cmd *wish.SecondChange, in *cli.Inputs) {
+		}, func(cmd *decide.SecondChange, in *cli.Inputs) {
 			in.Required(&cmd.Proposal)
 			in.BoolVar(&cmd.Cancel, "cancel", false, "take back your own request instead")
 		}, "request answered"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add-option ID [OPTION]", Short: "Add an option or a date to your poll",
-		}, func(cmd *wish.AddOption, in *cli.Inputs) {
+		}, func(cmd *decide.AddOption, in *cli.Inputs) {
 			in.Required(&cmd.Proposal)
 			in.Optional(&cmd.Text)
 			in.StringVar(&cmd.Person, "candidate", "", "a member as the option")
 		}, "option added"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "remind ID", Short: "Remind those who have not voted on your proposal",
-		}, func(cmd *wish.RemindVoters, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "voters reminded"),
+		}, func(cmd *decide.RemindVoters, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "voters reminded"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "retitle ID TITLE", Short: "Correct the title of your proposal or draft",
 			Long: "A proposal is withdrawn and opened again with a new ID. Votes are not carried over.",
-		}, func(cmd *wish.CorrectTitle, in *cli.Inputs) {
+		}, func(cmd *decide.CorrectTitle, in *cli.Inputs) {
 			in.Required(&cmd.Proposal, &cmd.Title)
 			in.BoolVar(&cmd.Restart, "restart", false, "start again even if others have voted or the meeting is close")
 		}, "title corrected"),
@@ -70,7 +71,7 @@ func manageCmds(t *cli.Terminal) []*cobra.Command {
 func meetCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "meet ID", Short: "Call a meeting on the date that won a poll",
-	}, func(cmd *wish.MeetAsPolled, in *cli.Inputs) {
+	}, func(cmd *decide.MeetAsPolled, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.StringVar(&cmd.Time, "time", "", "when it starts, such as 18:00 (default: as in the poll)")
 		in.StringVar(&cmd.Place, "place", "", "where it takes place")
@@ -79,7 +80,7 @@ func meetCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // signOrRequest signs a change to a proposal, and says so if it has to wait for a second member.
-func signOrRequest(t *cli.Terminal, ctx context.Context, cmd wish.Command, proposal, done string) error {
+func signOrRequest(t *cli.Terminal, ctx context.Context, cmd command.Command, proposal, done string) error {
 	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err

@@ -14,7 +14,8 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -33,7 +34,7 @@ func proposalCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func proposalOpenCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.OpenProposal
+	var cmd decide.OpenProposal
 	var poll pollFlags
 	c := &cobra.Command{
 		Use: "open --title T [--text T] [--effect E]… | open --draft ID", Aliases: []string{"create"},
@@ -122,7 +123,7 @@ func effectsHelp(t *cli.Terminal) string {
 	const column, width = 27, 90
 	speaker := words.Speaker{Language: t.Language()}
 	var lines []string
-	for _, kind := range wish.AllEffects.Kinds() {
+	for _, kind := range service.AllEffects.Kinds() {
 		lines = append(lines, kind.Syntax...)
 		if len(lines[len(lines)-1]) > column-2 {
 			lines = append(lines, "")
@@ -140,7 +141,7 @@ func effectsHelp(t *cli.Terminal) string {
 }
 
 func proposalDraftCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.DraftProposal
+	var cmd decide.DraftProposal
 	c := &cobra.Command{
 		Use: "draft --title T [--text T]", Short: "Create a draft that all members can edit",
 		Args: cli.Args(cobra.NoArgs),
@@ -161,7 +162,7 @@ func proposalDraftCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func proposalEditCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.EditText
+	var cmd decide.EditText
 	c := &cobra.Command{
 		Use: "edit ID --text T", Short: "Edit a draft", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -15,7 +15,7 @@ func proxyCmd(t *cli.Terminal) *cobra.Command {
 		cli.ListCmd(t, api.ProxiesRoute, printProxies, &cobra.Command{
 			Use: "list", Short: "List who votes for whom", Aliases: []string{"ls"},
 		}, nil),
-		cli.SignCmd[wish.RevokeProxy](t, &cobra.Command{
+		cli.SignCmd[decide.RevokeProxy](t, &cobra.Command{
 			Use: "remove", SuggestFor: []string{"revoke"}, Short: "End your proxy",
 		}, nil, "proxy revoked"),
 	)
@@ -27,7 +27,7 @@ func proxySetCmd(t *cli.Terminal) *cobra.Command {
 		Use: "set NAME", Short: "Choose your proxy",
 		Long: `If you have not voted when a poll closes, this member's vote counts for you too. Your own vote
 always comes first. Proxies do not apply to sign-ups, draws, expulsions or suspensions.`,
-	}, func(cmd *wish.SetProxy, in *cli.Inputs) {
+	}, func(cmd *decide.SetProxy, in *cli.Inputs) {
 		in.Required(&cmd.Holder)
 		in.StringVar(&cmd.Proposal, "proposal", "", "only for the proposal with this ID")
 		in.StringVar(&cmd.Meeting, "meeting", "", "only for the meeting with this ID")

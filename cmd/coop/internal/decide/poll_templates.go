@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -16,14 +16,14 @@ func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{
 			Use: "save NAME ID", Short: "Save a poll as a template for all members",
-		}, func(cmd *wish.SavePollTemplate, in *cli.Inputs) { in.Required(&cmd.Name, &cmd.Proposal) },
+		}, func(cmd *decide.SavePollTemplate, in *cli.Inputs) { in.Required(&cmd.Name, &cmd.Proposal) },
 			"template saved"),
 		cli.ListCmd(t, api.PollTemplatesRoute, printPollTemplates, &cobra.Command{
 			Use: "list", Short: "List the templates for polls", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "remove NAME", SuggestFor: []string{"delete"}, Short: "Delete one of your templates",
-		}, func(cmd *wish.DeletePollTemplate, in *cli.Inputs) { in.Required(&cmd.Template) }, "template deleted"),
+		}, func(cmd *decide.DeletePollTemplate, in *cli.Inputs) { in.Required(&cmd.Template) }, "template deleted"),
 		cli.Declare(t, &cobra.Command{
 			Use: "export NAME FILE", Short: "Write a template to a file for another co-op", Long: cli.NewFileHelp,
 		}, func(q *transfer, in *cli.Inputs) {

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -27,11 +27,11 @@ You can change your vote while the proposal is open.`,
 coop vote k3fabcde object --note "It costs too much"
 coop vote k3fabcde Green Blue Red
 coop vote k3fabcde Green=7 Blue=3`,
-	}, func(cmd *wish.CastBallot, in *cli.Inputs) {
+	}, func(cmd *decide.CastBallot, in *cli.Inputs) {
 		in.Required(&cmd.Proposal)
 		in.Remaining(&cmd.Choices, 1)
 		in.StringVar(&cmd.Reason, "note", "", "a short explanation of your vote")
-	}, func(ctx context.Context, cmd wish.CastBallot) error { return castVote(t, ctx, cmd) })
+	}, func(ctx context.Context, cmd decide.CastBallot) error { return castVote(t, ctx, cmd) })
 	c.Long += "\n\n" + t.Tr(choicesHelp) + "\n\n" + t.Tr(secretVoteHelp)
 	return c
 }
@@ -66,7 +66,7 @@ func translateAnswer(p api.Proposal, typed string) (string, error) {
 	return typed, nil
 }
 
-func castVote(t *cli.Terminal, ctx context.Context, cmd wish.CastBallot) (err error) {
+func castVote(t *cli.Terminal, ctx context.Context, cmd decide.CastBallot) (err error) {
 	typed := cmd.Choices
 	if cmd.Choices, err = readChoices(t, ctx, cmd.Proposal, typed); err != nil {
 		return err

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -12,7 +12,7 @@ import (
 func closeVoting(t *cli.Terminal, ctx context.Context, id string) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		before, _ := api.Call(ctx, c, api.ProposalRoute, api.IDRequest{ID: id}) // the command reports the same error
-		m, err := c.Do(ctx, wish.CloseProposal{Proposal: id})
+		m, err := c.Do(ctx, decide.CloseProposal{Proposal: id})
 		if err != nil {
 			return err
 		}

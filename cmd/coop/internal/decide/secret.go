@@ -11,8 +11,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -30,7 +29,7 @@ func secretCmds(t *cli.Terminal) []*cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "support ID", Short: "Support a secret ballot, so that voting can begin",
 			ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
-		}, func(cmd *wish.SupportProposal, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "support recorded"),
+		}, func(cmd *decide.SupportProposal, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "support recorded"),
 		cli.QueryCmd(t, api.TrusteesRoute, printTrustees, &cobra.Command{
 			Use: "trustees", Short: "Show who holds the keys for secret ballots",
 		}, nil),
@@ -108,7 +107,7 @@ func describeSecretBallot(t *cli.Terminal, b api.SecretBallot) string {
 		b.Device.Device) + " " + b.Sentence.Text
 }
 
-func castProxyVote(t *cli.Terminal, ctx context.Context, cmd wish.VoteByProxy) (err error) {
+func castProxyVote(t *cli.Terminal, ctx context.Context, cmd decide.VoteByProxy) (err error) {
 	typed := cmd.Choices
 	if cmd.Choices, err = readChoices(t, ctx, cmd.Proposal, typed); err != nil {
 		return err
@@ -151,11 +150,11 @@ func scoreCounts(t *cli.Terminal, p api.Proposal, o api.OptionTotal) (notes []st
 
 // SecretTasks says how the status prints the tasks of secret ballots.
 var SecretTasks = shared.TaskFormats{
-	desk.TaskSecretKeys: {Command: func(api.Status, api.Task) string { return "coop proposal trustees" }},
-	desk.TaskSupport: {Command: func(_ api.Status, task api.Task) string {
+	decide.TaskSecretKeys: {Command: func(api.Status, api.Task) string { return "coop proposal trustees" }},
+	decide.TaskSupport: {Command: func(_ api.Status, task api.Task) string {
 		return "coop proposal support " + task.Proposal.ID.Short()
 	}},
-	desk.TaskSecretProxy: {Command: func(_ api.Status, task api.Task) string {
+	decide.TaskSecretProxy: {Command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop meeting vote-for %s %s -", task.Proposal.ID.Short(), task.People[0].ID.Short())
 	}},
 }

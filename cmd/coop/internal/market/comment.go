@@ -5,7 +5,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -16,7 +17,7 @@ func commentCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop comment k3fabcde "Is this still available?"`,
 
 		ValidArgsFunction: t.CompleteWith(completeListings),
-	}, func(cmd *wish.Comment, in *cli.Inputs) {
+	}, func(cmd *market.Comment, in *cli.Inputs) {
 		in.Required(&cmd.About, &cmd.Text)
 		in.OrStdin(&cmd.Text)
 	}, "comment posted")
@@ -35,7 +36,7 @@ func commentCmd(t *cli.Terminal) *cobra.Command {
 func commentReplyCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "reply ID TEXT", Short: "Reply to a comment",
-	}, func(cmd *wish.Reply, in *cli.Inputs) {
+	}, func(cmd *decide.Reply, in *cli.Inputs) {
 		in.Required(&cmd.Comment, &cmd.Text)
 		in.OrStdin(&cmd.Text)
 	}, "reply posted")
@@ -44,7 +45,7 @@ func commentReplyCmd(t *cli.Terminal) *cobra.Command {
 func commentReactCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "react ID [agree|disagree|thanks|celebrate|unsure]", Short: "React to a comment, or remove your reaction",
-	}, func(cmd *wish.React, in *cli.Inputs) {
+	}, func(cmd *decide.React, in *cli.Inputs) {
 		in.Required(&cmd.Comment)
 		in.Optional(&cmd.Emoji)
 	}, "reaction saved")
@@ -53,7 +54,7 @@ func commentReactCmd(t *cli.Terminal) *cobra.Command {
 func commentEditCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "edit ID TEXT", Short: "Edit your comment",
-	}, func(cmd *wish.EditComment, in *cli.Inputs) {
+	}, func(cmd *market.EditComment, in *cli.Inputs) {
 		in.Required(&cmd.ID, &cmd.Text)
 		in.OrStdin(&cmd.Text)
 	}, "comment updated")
@@ -64,7 +65,7 @@ func commentWithdrawCmd(t *cli.Terminal) *cobra.Command {
 		Use: "withdraw ID", Short: "Withdraw your comment", SuggestFor: []string{"delete"},
 		Long: `Replaces your comment with a placeholder, so that replies still make sense. The text
 stays on the computers that already have it. To delete it there too, use "coop erase".`,
-	}, func(cmd *wish.WithdrawComment, in *cli.Inputs) { in.Required(&cmd.ID) }, "comment withdrawn")
+	}, func(cmd *market.WithdrawComment, in *cli.Inputs) { in.Required(&cmd.ID) }, "comment withdrawn")
 }
 
 func printAllComments(t *cli.Terminal, out api.CommentsResponse) {

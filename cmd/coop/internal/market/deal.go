@@ -7,7 +7,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -21,12 +22,13 @@ func addDealCommands(t *cli.Terminal, root *cobra.Command) {
 	}
 	c.AddCommand(
 		dealRequestCmd(t), dealListCmd(t), dealShowCmd(t),
-		dealNoteCmd[wish.AcceptDeal](t, "accept", cli.Msg("Accept a request on your listing, and reserve its amount")),
-		dealNoteCmd[wish.DeclineDeal](t, "decline", cli.Msg("Decline a request on your listing")),
-		dealNoteCmd[wish.CancelDeal](t, "cancel", cli.Msg("Cancel a deal, or ask its provider to")),
+		dealNoteCmd[market.AcceptDeal](t, "accept",
+			cli.Msg("Accept a request on your listing, and reserve its amount")),
+		dealNoteCmd[market.DeclineDeal](t, "decline", cli.Msg("Decline a request on your listing")),
+		dealNoteCmd[market.CancelDeal](t, "cancel", cli.Msg("Cancel a deal, or ask its provider to")),
 		dealDeliverCmd(t), dealReceiveCmd(t),
-		dealNoteCmd[wish.ReturnLoan](t, "return", cli.Msg("Record that you got back what you lent")),
-		dealNoteCmd[wish.DisputeDeal](t, "dispute", cli.Msg("Put a deal on hold until it is settled")),
+		dealNoteCmd[market.ReturnLoan](t, "return", cli.Msg("Record that you got back what you lent")),
+		dealNoteCmd[market.DisputeDeal](t, "dispute", cli.Msg("Put a deal on hold until it is settled")),
 		dealSettleCmd(t), dealReviewCmd(t), dealReviewsCmd(t), dealCalendarCmd(t),
 	)
 	root.AddCommand(c)
@@ -37,7 +39,7 @@ func addDealCommands(t *cli.Terminal, root *cobra.Command) {
 
 // stepDeal takes a step in the deal that id names, or starts one if id is empty. It confirms with the deal's latest
 // event, which may be an automatic one.
-func stepDeal(t *cli.Terminal, ctx context.Context, cmd wish.Command, id string) error {
+func stepDeal(t *cli.Terminal, ctx context.Context, cmd command.Command, id string) error {
 	m, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
@@ -88,15 +90,15 @@ func bindDealStep(in *cli.Inputs, deal, note *string) {
 
 // dealNoteCmd returns a command that names a deal and takes only a note.
 func dealNoteCmd[W interface {
-	wish.AcceptDeal | wish.DeclineDeal | wish.CancelDeal | wish.ReturnLoan | wish.DisputeDeal
-	wish.Command
+	market.AcceptDeal | market.DeclineDeal | market.CancelDeal | market.ReturnLoan | market.DisputeDeal
+	command.Command
 }](t *cli.Terminal, verb, short string) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{Use: verb + " ID", Short: short},
-		func(w *wish.DealNote, in *cli.Inputs) {
+		func(w *market.DealNote, in *cli.Inputs) {
 			bindDealStep(in, &w.Deal, &w.Note)
 			shared.MessageFlag(in.Cmd, &w.Message)
 		},
-		func(ctx context.Context, w wish.DealNote) error { return stepDeal(t, ctx, W(w), w.Deal) })
+		func(ctx context.Context, w market.DealNote) error { return stepDeal(t, ctx, W(w), w.Deal) })
 }
 
 func dealRequestCmd(t *cli.Terminal) *cobra.Command {
@@ -105,7 +107,7 @@ func dealRequestCmd(t *cli.Terminal) *cobra.Command {
 		Example: `coop deal request k3fabcde --count 2
 coop deal request k3fabcde --amount "90 min"
 coop deal request k3fabcde --from "2027-01-31 09:00" --until "2027-01-31 13:00"`,
-	}, func(cmd *wish.RequestDeal, in *cli.Inputs) {
+	}, func(cmd *market.RequestDeal, in *cli.Inputs) {
 		cmd.Count = new(int64)
 		bindDealStep(in, &cmd.Listing, &cmd.Note)
 		shared.MessageFlag(in.Cmd, &cmd.Message)
@@ -115,40 +117,40 @@ coop deal request k3fabcde --from "2027-01-31 09:00" --until "2027-01-31 13:00"`
 		in.StringVar(&cmd.From, "from", "", "the first day, or the day and time of the start")
 		in.StringVar(&cmd.Until, "until", "", "the last day, or the day and time of the end")
 		in.BoolVar(&cmd.Loan, "loan", false, "the item is lent and must be returned")
-	}, func(ctx context.Context, cmd wish.RequestDeal) error { return stepDeal(t, ctx, cmd, "") })
+	}, func(ctx context.Context, cmd market.RequestDeal) error { return stepDeal(t, ctx, cmd, "") })
 }
 
 func dealDeliverCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "deliver ID", Short: "Mark a deal as done, or correct its amount",
 		Example: `coop deal deliver k3fabcde --amount "1 h 30 min"`,
-	}, func(cmd *wish.DeliverDeal, in *cli.Inputs) {
+	}, func(cmd *market.DeliverDeal, in *cli.Inputs) {
 		bindDealStep(in, &cmd.Deal, &cmd.Note)
 		in.StringVar(&cmd.Amount, "amount", "", "the actual total (default: the agreed one)")
 		in.StringVar(&cmd.Day, "day", "", "the date of the work (default: today)")
-	}, func(ctx context.Context, cmd wish.DeliverDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
+	}, func(ctx context.Context, cmd market.DeliverDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
 }
 
 func dealReceiveCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "receive ID", Short: "Confirm receipt and pay",
-	}, func(cmd *wish.ReceiveDeal, in *cli.Inputs) {
+	}, func(cmd *market.ReceiveDeal, in *cli.Inputs) {
 		bindDealStep(in, &cmd.Deal, &cmd.Note)
 		in.StringVar(&cmd.Amount, "amount", "", "pay only if this is the amount that is due")
-	}, func(ctx context.Context, cmd wish.ReceiveDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
+	}, func(ctx context.Context, cmd market.ReceiveDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
 }
 
 func dealSettleCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "settle ID [AMOUNT]", Short: "Propose an amount for a disputed deal, or agree to the other person's",
-	}, func(cmd *wish.SettleDeal, in *cli.Inputs) {
+	}, func(cmd *market.SettleDeal, in *cli.Inputs) {
 		bindDealStep(in, &cmd.Deal, &cmd.Note)
 		in.Optional(&cmd.Amount)
-	}, func(ctx context.Context, cmd wish.SettleDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
+	}, func(ctx context.Context, cmd market.SettleDeal) error { return stepDeal(t, ctx, cmd, cmd.Deal) })
 }
 
 func dealReviewCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.ReviewDeal
+	var cmd market.ReviewDeal
 	c := &cobra.Command{
 		Use: "review ID yes|no", Short: "Say whether you recommend the other person",
 		Args:    cli.Args(cobra.ExactArgs(2)),

@@ -7,12 +7,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
 func listingStockCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.SetStock
+	var cmd market.SetStock
 	var count int64
 	var loan bool
 	c := &cobra.Command{
@@ -25,7 +25,7 @@ coop listing stock k3fabcde --mode bookable --loan`,
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			cmd.Count, cmd.Loan = cli.IfGiven(c, "count", &count), cli.IfGiven(c, "loan", &loan)
-			if cmd == (wish.SetStock{}) {
+			if cmd == (market.SetStock{}) {
 				return showStock(t, c.Context(), a[0])
 			}
 			cmd.Listing = a[0]

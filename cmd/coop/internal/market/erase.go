@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -29,7 +29,7 @@ coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 			if err != nil {
 				return err
 			}
-			return t.SignAndDescribe(c.Context(), wish.Erase{ID: e.ID.String()}, func(m api.CommandResult) string {
+			return t.SignAndDescribe(c.Context(), market.Erase{ID: e.ID.String()}, func(m api.CommandResult) string {
 				if m.Waits != nil {
 					return t.Word("to be erased")
 				}

@@ -4,12 +4,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
 func hideCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.Hide
+	var cmd market.Hide
 	c := &cobra.Command{
 		Use: "hide ID", Short: "Hide a listing or a comment", Args: cli.Args(cobra.ExactArgs(1)),
 		ValidArgsFunction: t.CompleteWith(completeListings),
@@ -38,7 +38,7 @@ func unhideCmd(t *cli.Terminal) *cobra.Command {
 		Use: "unhide ID", Short: "Unhide a listing or a comment", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			if all {
-				return t.Sign(c.Context(), wish.Show{ID: a[0]}, "visible to everyone again")
+				return t.Sign(c.Context(), market.Show{ID: a[0]}, "visible to everyone again")
 			}
 			return hideLocally(t, c, api.HideRequest{ID: a[0], Show: true}, t.Tr("visible on this computer again"))
 		},

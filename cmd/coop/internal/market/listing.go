@@ -13,7 +13,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/listing"
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -33,11 +33,11 @@ func listingCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "close ID", Short: "Close your listing",
 			ValidArgsFunction: t.CompleteWith(completeListings),
-		}, func(cmd *wish.CloseListing, in *cli.Inputs) { in.Required(&cmd.ID) }, "listing closed"),
+		}, func(cmd *market.CloseListing, in *cli.Inputs) { in.Required(&cmd.ID) }, "listing closed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "reopen ID", Short: "Reopen your closed listing",
 			ValidArgsFunction: t.CompleteWith(completeListings),
-		}, func(cmd *wish.ReopenListing, in *cli.Inputs) { in.Required(&cmd.ID) }, "listing reopened"),
+		}, func(cmd *market.ReopenListing, in *cli.Inputs) { in.Required(&cmd.ID) }, "listing reopened"),
 	)
 	return c
 }
@@ -66,7 +66,7 @@ func (f *listingFlags) bind(c *cobra.Command) {
 }
 
 // read returns the fields whose flags were given. The other fields are nil, so an edit leaves them unchanged.
-func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l wish.Listing, err error) {
+func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l market.Listing, err error) {
 	if f.offer && f.need {
 		return l, cli.UsageError("use either --offer or --need")
 	}
@@ -75,7 +75,7 @@ func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l wish.Listing, 
 			return l, err
 		}
 	}
-	l = wish.Listing{
+	l = market.Listing{
 		Title: cli.IfGiven(c, "title", &f.title), Text: cli.IfGiven(c, "text", &f.text),
 		Category: cli.IfGiven(c, "category", &f.category), Price: cli.IfGiven(c, "price", &f.price),
 		Quantity: cli.IfGiven(c, "quantity", &f.quantity), Place: cli.IfGiven(c, "place", &f.place),
@@ -138,7 +138,7 @@ func listingAddCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			cmd := wish.AddListing{Listing: l, For: person}
+			cmd := market.AddListing{Listing: l, For: person}
 			return t.Sign(c.Context(), cmd, "listing published", "coop listing list --mine")
 		},
 	}
@@ -162,11 +162,11 @@ func listingEditCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if (l == wish.Listing{}) == (restore == "") {
+			if (l == market.Listing{}) == (restore == "") {
 				return cli.UsageError(
 					"give either the fields to change, such as --price, or an earlier version with --restore")
 			}
-			return t.Sign(c.Context(), wish.EditListing{ID: a[0], Listing: l, Restore: restore}, "listing updated")
+			return t.Sign(c.Context(), market.EditListing{ID: a[0], Listing: l, Restore: restore}, "listing updated")
 		},
 	}
 	f.bind(c)

@@ -6,15 +6,15 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/rules/listing"
+	"coop/node/service/market"
 	"coop/node/start"
 	"coop/node/successor"
-	"coop/node/wish"
 	"coop/ui/api"
 )
 
 // CopyListings copies the user's open listings from a predecessor.
 func CopyListings(t *cli.Terminal, ctx context.Context, old *start.Old) (api.CommandResult, error) {
-	cmd := wish.BringListings{Listings: []wish.Listing{}}
+	cmd := market.BringListings{Listings: []market.Listing{}}
 	for _, d := range old.Drafts(t.Now()) {
 		photos, err := copyPhotos(t, ctx, old, d.Photos)
 		if err != nil {

@@ -14,7 +14,7 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 )
 
@@ -198,8 +198,8 @@ func printImportPreview(t *cli.Terminal, out api.ImportResponse, closeGone bool)
 const maxPreviewChanges = 20
 
 // printImportChanges prints old values beside new ones, and marks large changes.
-func printImportChanges(t *cli.Terminal, changes []wish.ImportChange) {
-	for _, c := range wish.LargeChangesFirst(changes)[:min(len(changes), maxPreviewChanges)] {
+func printImportChanges(t *cli.Terminal, changes []market.ImportChange) {
+	for _, c := range market.LargeChangesFirst(changes)[:min(len(changes), maxPreviewChanges)] {
 		mark := " "
 		if c.Large {
 			mark = "!"

@@ -8,7 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/networks"
+	"coop/node/service/sales"
 	"coop/ui/api"
 )
 
@@ -26,14 +28,14 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 		shareCmd(t, &cobra.Command{Use: "share ID", Short: "Share a listing with the network"}, true),
 		shareCmd(t, &cobra.Command{Use: "unshare ID", Short: "Stop sharing a listing"}, false),
 		cli.SignCmd(t, &cobra.Command{Use: "ask ID TEXT", Short: "Ask about a listing from another co-op"},
-			func(cmd *wish.AskNetwork, in *cli.Inputs) {
+			func(cmd *networks.AskNetwork, in *cli.Inputs) {
 				in.Required(&cmd.Listing)
 				in.Required(&cmd.Text)
 			}, "your delegates will pass your question on"),
 		cli.SignCmd(t, &cobra.Command{Use: "pass ID", Short: "Pass on a question, as a delegate"},
-			func(cmd *wish.PassOnQuestion, in *cli.Inputs) { in.Required(&cmd.ID) }, "question passed on"),
+			func(cmd *networks.PassOnQuestion, in *cli.Inputs) { in.Required(&cmd.ID) }, "question passed on"),
 		cli.SignCmd(t, &cobra.Command{Use: "finish ID", Short: "Mark a payment as arrived by hand"},
-			func(cmd *wish.FinishNetworkPayment, in *cli.Inputs) {
+			func(cmd *networks.FinishNetworkPayment, in *cli.Inputs) {
 				in.Required(&cmd.Payment)
 				in.BoolVar(&cmd.Return, "return", false, "return it to the payer instead")
 			}, "payment finished"),
@@ -65,7 +67,7 @@ func importSaleCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.Sign(ctx, wish.ImportSale{File: file, Amount: s.total, Encoding: encoding}, "sale recorded")
+			return t.Sign(ctx, sales.ImportSale{File: file, Amount: s.total, Encoding: encoding}, "sale recorded")
 		})
 	cli.EncodingFlag(c, &encoding)
 	return c
@@ -76,7 +78,7 @@ func proposeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "propose [CODE]", Short: "Propose joining a network, or other delegates or another limit",
 		Long:    "`coop network show` in the network prints the code and the unit. Give both, as CODE/UNIT.",
 		Example: "coop network propose CODE --max 50 --delegate Ana --delegate Bo",
-	}, func(cmd *wish.ProposeNetwork, in *cli.Inputs) {
+	}, func(cmd *networks.ProposeNetwork, in *cli.Inputs) {
 		in.Optional(&cmd.Code)
 		in.StringVar(&cmd.Limit, "max", "", "how much the co-op may owe or be owed; 0 closes the account")
 		in.StringArrayVar(&cmd.Delegates, "delegate", nil, "a delegate; repeat it for each one")
@@ -84,7 +86,7 @@ func proposeCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func shareCmd(t *cli.Terminal, c *cobra.Command, shared bool) *cobra.Command {
-	return cli.SignCmd(t, c, func(cmd *wish.EditListing, in *cli.Inputs) {
+	return cli.SignCmd(t, c, func(cmd *market.EditListing, in *cli.Inputs) {
 		cmd.Shared = &shared
 		in.Required(&cmd.ID)
 	}, "listing saved")
@@ -93,7 +95,7 @@ func shareCmd(t *cli.Terminal, c *cobra.Command, shared bool) *cobra.Command {
 func approveCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "approve ID", Short: "Approve money from the network for a delegate, on their word",
-	}, bindAnswer(false), func(ctx context.Context, cmd wish.AnswerNetworkRequest) error {
+	}, bindAnswer(false), func(ctx context.Context, cmd networks.AnswerNetworkRequest) error {
 		return t.SignAndDescribe(ctx, cmd, func(m api.CommandResult) string {
 			if m.NotCredited() != nil {
 				return t.Tr("request closed, and nothing was paid")
@@ -103,8 +105,8 @@ func approveCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func bindAnswer(decline bool) func(*wish.AnswerNetworkRequest, *cli.Inputs) {
-	return func(cmd *wish.AnswerNetworkRequest, in *cli.Inputs) {
+func bindAnswer(decline bool) func(*networks.AnswerNetworkRequest, *cli.Inputs) {
+	return func(cmd *networks.AnswerNetworkRequest, in *cli.Inputs) {
 		cmd.Decline = decline
 		in.Required(&cmd.Request)
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/api"
 )
 
@@ -32,14 +32,14 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "add NAME", Short: "Add a client",
 			Long:    "The name is permanent. Give a private person a short label, and their name with --billing-name.",
 			Example: `coop client add "Elm School" --rate 28.50 --address "1 Elm Road, Leeds"`,
-		}, func(cmd *wish.SaveClient, in *cli.Inputs) {
+		}, func(cmd *work.SaveClient, in *cli.Inputs) {
 			cmd.New = true
 			bindClient(cmd, in)
-		}, func(ctx context.Context, cmd wish.SaveClient) error { return addClient(t, ctx, cmd) }),
+		}, func(ctx context.Context, cmd work.SaveClient) error { return addClient(t, ctx, cmd) }),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "edit CLIENT", Short: "Change a client's rate, terms or billing details",
 			Example: `coop client edit "Elm School" --rate 30 --from 2027-01-01`,
-		}, func(cmd *wish.SaveClient, in *cli.Inputs) {
+		}, func(cmd *work.SaveClient, in *cli.Inputs) {
 			bindClient(cmd, in)
 			in.StringVar(&cmd.From, "from", "", "the first day of the rate; without it, the latest rate is corrected")
 			in.StringVar(&cmd.DropRate, "drop-rate", "", "remove the rate that starts on this day")
@@ -47,7 +47,7 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 		}, "client saved"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "notes CLIENT TEXT", Short: "Replace the notes that only planners and assigned workers can read",
-		}, func(cmd *wish.SetClientNotes, in *cli.Inputs) {
+		}, func(cmd *work.SetClientNotes, in *cli.Inputs) {
 			in.Required(&cmd.Client, &cmd.Text)
 			in.OrStdin(&cmd.Text)
 		}, "client saved"),
@@ -59,7 +59,7 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 			cli.BindID),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "offer LISTING", Short: "Make your listing the co-op's offer, whose bookings become jobs",
-		}, func(cmd *wish.OfferService, in *cli.Inputs) {
+		}, func(cmd *work.OfferService, in *cli.Inputs) {
 			in.Required(&cmd.Listing)
 			in.BoolVar(&cmd.Off, "undo", false, "make it its author's own offer again")
 		}, "offer saved"),
@@ -69,7 +69,7 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 }
 
 // addClient prints the new client's ID, which is derived from its name. In JSON, id is always the record.
-func addClient(t *cli.Terminal, ctx context.Context, cmd wish.SaveClient) error {
+func addClient(t *cli.Terminal, ctx context.Context, cmd work.SaveClient) error {
 	made, err := t.Do(ctx, cmd)
 	if err != nil {
 		return err
@@ -80,7 +80,7 @@ func addClient(t *cli.Terminal, ctx context.Context, cmd wish.SaveClient) error 
 	return t.PrintSigned(made, "client saved")
 }
 
-func bindClient(cmd *wish.SaveClient, in *cli.Inputs) {
+func bindClient(cmd *work.SaveClient, in *cli.Inputs) {
 	in.Required(&cmd.Client)
 	in.StringVar(&cmd.Rate, "rate", "", "the price of an hour")
 	cli.FlagOrNil(in, in.Int, &cmd.Days, "days", "days to pay an invoice (14 for a new client)")

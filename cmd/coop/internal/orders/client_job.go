@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/api"
 )
 
@@ -19,13 +19,13 @@ func jobCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add CLIENT", Short: "Plan a job, once or repeating",
 			Example: `coop client job add "Elm School" --from "2027-01-04 16:00" --until 19:00 --on mon,thu --who Bo`,
-		}, func(cmd *wish.PlanJob, in *cli.Inputs) {
+		}, func(cmd *work.PlanJob, in *cli.Inputs) {
 			in.Required(&cmd.Client)
 			bindJob(cmd, in)
 			in.StringVar(&cmd.Booking, "booking", "", "take the title and times from this sale in the storefront")
 		}, "job saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "edit JOB", Short: "Change all coming visits of a job"},
-			func(cmd *wish.PlanJob, in *cli.Inputs) {
+			func(cmd *work.PlanJob, in *cli.Inputs) {
 				in.Required(&cmd.Job)
 				bindJob(cmd, in)
 				in.StringVar(&cmd.Client, "client", "", "the client that the job is for")
@@ -33,9 +33,9 @@ func jobCmd(t *cli.Terminal) *cobra.Command {
 			}, "job saved"),
 		cli.Declare(t, &cobra.Command{Use: "end JOB [DAY]", Short: "End a job after today, or after another day"},
 			bindVisit,
-			func(ctx context.Context, w wish.JobVisit) error {
+			func(ctx context.Context, w work.JobVisit) error {
 				last := cmp.Or(w.Date, time.Now().Format(time.DateOnly))
-				return t.Sign(ctx, wish.PlanJob{Job: w.Job, Last: &last}, "job saved")
+				return t.Sign(ctx, work.PlanJob{Job: w.Job, Last: &last}, "job saved")
 			}),
 		cli.ListCmd(t, api.JobsRoute, printJobs, &cobra.Command{Use: "list [CLIENT]", Short: "List the jobs"},
 			func(q *api.JobsRequest, in *cli.Inputs) {
@@ -50,7 +50,7 @@ func jobCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func bindJob(cmd *wish.PlanJob, in *cli.Inputs) {
+func bindJob(cmd *work.PlanJob, in *cli.Inputs) {
 	bindTimesAndWorkers(&cmd.From, &cmd.Until, &cmd.Workers, in)
 	in.StringVar(&cmd.Title, "title", "", "what is to be done")
 	cli.FlagOrNil(in, in.Int, &cmd.Every, "every", "weeks between visits, or 0 for a single visit")
@@ -65,7 +65,7 @@ func bindTimesAndWorkers(from, until *string, workers **[]string, in *cli.Inputs
 	cli.FlagOrNil(in, in.StringArray, workers, "who", "who is assigned; repeat it for several people")
 }
 
-func bindVisit(w *wish.JobVisit, in *cli.Inputs) {
+func bindVisit(w *work.JobVisit, in *cli.Inputs) {
 	in.Required(&w.Job)
 	in.Optional(&w.Date)
 }
@@ -75,15 +75,15 @@ func visitCmd(t *cli.Terminal) *cobra.Command {
 		Use: "visit", Short: "Record, move or cancel one visit of a job",
 		Long: "JOB is a job's ID, or the name of a client that has one job. DAY defaults to today.",
 	}
-	cancels := func(cancelled bool) func(*wish.ChangeVisit, *cli.Inputs) {
-		return func(cmd *wish.ChangeVisit, in *cli.Inputs) {
+	cancels := func(cancelled bool) func(*work.ChangeVisit, *cli.Inputs) {
+		return func(cmd *work.ChangeVisit, in *cli.Inputs) {
 			cmd.Cancelled = &cancelled
 			bindVisit(&cmd.JobVisit, in)
 		}
 	}
 	c.AddCommand(
 		cli.SignCmd(t, &cobra.Command{Use: "done JOB [DAY]", Short: "Record the hours of a visit"},
-			func(cmd *wish.RecordVisit, in *cli.Inputs) {
+			func(cmd *work.RecordVisit, in *cli.Inputs) {
 				bindVisit(&cmd.JobVisit, in)
 				in.StringVar(&cmd.Hours, "hours", "", "the time worked, if it differs from the plan")
 				in.StringVar(&cmd.Who, "who", "", "record and confirm someone else's hours")
@@ -91,7 +91,7 @@ func visitCmd(t *cli.Terminal) *cobra.Command {
 			}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "edit JOB [DAY]", Aliases: []string{"change"}, Short: "Move a visit, or assign other people to it",
-		}, func(cmd *wish.ChangeVisit, in *cli.Inputs) {
+		}, func(cmd *work.ChangeVisit, in *cli.Inputs) {
 			bindVisit(&cmd.JobVisit, in)
 			bindTimesAndWorkers(&cmd.From, &cmd.Until, &cmd.Workers, in)
 		}, "visit saved"),
@@ -99,7 +99,7 @@ func visitCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{Use: "restore JOB [DAY]", Short: "Restore a cancelled visit"}, cancels(false),
 			"visit saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "decline JOB [DAY]", Short: "Tell the planners that you can't come"},
-			func(cmd *wish.DeclineVisit, in *cli.Inputs) {
+			func(cmd *work.DeclineVisit, in *cli.Inputs) {
 				bindVisit(&cmd.JobVisit, in)
 				in.BoolVar(&cmd.Undo, "undo", false, "say that you can come after all")
 			}, "visit saved"),

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/api"
 )
 
@@ -19,7 +19,7 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add HOURS", Short: "Record hours worked, for a second person to confirm",
 			Example: "coop hours add 7:30 --note Baking",
-		}, func(cmd *wish.AddHours, in *cli.Inputs) {
+		}, func(cmd *work.AddHours, in *cli.Inputs) {
 			in.Required(&cmd.Hours)
 			in.StringVar(&cmd.Day, "day", "", "the day of the work, as YYYY-MM-DD")
 			in.StringVar(&cmd.Who, "who", "", "record and confirm someone else's hours")
@@ -30,18 +30,18 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 			in.StringVar(&cmd.Until, "until", "", "repeat leave or sickness from Monday to Friday until this day")
 		}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{Use: "from-shifts [WHO]", Short: "Record attended shifts as hours worked"},
-			func(cmd *wish.AddShiftHours, in *cli.Inputs) {
+			func(cmd *work.AddShiftHours, in *cli.Inputs) {
 				in.Optional(&cmd.Who)
 				in.BoolVar(&cmd.All, "all", false, "also the shifts that seem to be recorded already")
 			}, "hours recorded"),
 		cli.SignCmd(t, &cobra.Command{Use: "confirm [ID...]", Short: "Confirm other members' hours"},
-			func(cmd *wish.ReviewHours, in *cli.Inputs) {
+			func(cmd *work.ReviewHours, in *cli.Inputs) {
 				in.Remaining(&cmd.Entries, 0)
 				in.BoolVar(&cmd.All, "all", false, "all entries that wait for your confirmation")
 			}, "hours confirmed"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "decline ID...", Aliases: []string{"withdraw"}, Short: "Decline hours, or withdraw your own",
-		}, func(cmd *wish.ReviewHours, in *cli.Inputs) {
+		}, func(cmd *work.ReviewHours, in *cli.Inputs) {
 			cmd.Decline = true
 			in.Remaining(&cmd.Entries, 1)
 			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
@@ -70,7 +70,7 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 
 func hoursCorrectCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "correct ID [HOURS]", Short: "Correct hours; your own then need confirming again"}
-	return cli.SignCmd(t, c, func(cmd *wish.CorrectHours, in *cli.Inputs) {
+	return cli.SignCmd(t, c, func(cmd *work.CorrectHours, in *cli.Inputs) {
 		in.Required(&cmd.Entry)
 		in.Optional(&cmd.Hours)
 		in.StringVar(&cmd.Day, "day", "", "the day of the work, as YYYY-MM-DD")

@@ -8,7 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -25,10 +26,10 @@ func addOrderCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(c, supplierCmd(t))
 }
 
-func parseBasketLines(typed []string) (lines []wish.BasketLine, err error) {
+func parseBasketLines(typed []string) (lines []orders.BasketLine, err error) {
 	const form = "CODE=COUNT[+TOLERANCE][@MAX-PRICE]"
 	for _, argument := range typed {
-		var l wish.BasketLine
+		var l orders.BasketLine
 		if l.Code, l.Count, err = cli.CutAssignment(argument, form); err != nil || l.Count == "" {
 			return nil, cli.UsageError("%q must have the form %s", argument, form)
 		}
@@ -40,7 +41,7 @@ func parseBasketLines(typed []string) (lines []wish.BasketLine, err error) {
 }
 
 func orderBasketCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.FillBasket
+	var cmd orders.FillBasket
 	var empty bool
 	c := &cobra.Command{
 		Use: "basket ID [CODE=COUNT[+TOLERANCE]]…", Short: "Fill or show your basket",
@@ -126,7 +127,7 @@ func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsRequest) e
 
 // changeOrder executes a command, and confirms it with a sentence about the order afterwards.
 func changeOrder(
-	t *cli.Terminal, ctx context.Context, cmd wish.Command, id string, did func(api.OrderResponse) string,
+	t *cli.Terminal, ctx context.Context, cmd command.Command, id string, did func(api.OrderResponse) string,
 ) error {
 	var made api.CommandResult
 	var o api.OrderResponse
@@ -170,11 +171,11 @@ func orderReleaseCmd(t *cli.Terminal) *cobra.Command {
 		Use: "release ID", Short: "Release your reservation in an overdue order",
 		Long: `Frees the money that your basket has reserved, once a closed order has waited too long for its
 delivery. If your goods still arrive, you are asked before you pay for them.`,
-	}, func(cmd *wish.ReleaseBasket, in *cli.Inputs) { in.Required(&cmd.Order) }, "reservation released")
+	}, func(cmd *orders.ReleaseBasket, in *cli.Inputs) { in.Required(&cmd.Order) }, "reservation released")
 }
 
 func orderStandingCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.RepeatBasket
+	var cmd orders.RepeatBasket
 	var until string
 	var resume bool
 	c := &cobra.Command{
@@ -184,13 +185,14 @@ supplier. An article is left out if its measure has changed or its price has ris
 than 25%. You can change each basket until its order closes.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			switch cmd.Order = a[0]; {
-			case (resume || until != "") && (cmd != wish.RepeatBasket{Order: cmd.Order} || (resume && until != "")):
+			case (resume || until != "") && (cmd != orders.RepeatBasket{Order: cmd.Order} || (resume && until != "")):
 				return cli.UsageError("usage: %s", "coop order standing ID --pause-until DAY | --resume")
 			case resume:
 				t.Note("for an order that is already open, run: coop order standing ID --now")
-				return t.Sign(c.Context(), wish.PauseStanding{Order: cmd.Order}, "standing order resumed")
+				return t.Sign(c.Context(), orders.PauseStanding{Order: cmd.Order}, "standing order resumed")
 			case until != "":
-				return t.Sign(c.Context(), wish.PauseStanding{Order: cmd.Order, Until: until}, "standing order paused")
+				return t.Sign(c.Context(), orders.PauseStanding{Order: cmd.Order, Until: until},
+					"standing order paused")
 			case cmd.Now:
 				return t.Sign(c.Context(), cmd, "standing order placed")
 			case cmd.Stop:

@@ -4,11 +4,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 func orderCollectCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.CollectOrder
+	var cmd orders.CollectOrder
 	c := &cobra.Command{
 		Use: "collect ID WHO…", Short: "Record that members have collected their goods",
 		Args:    cli.Args(cobra.MinimumNArgs(2)),

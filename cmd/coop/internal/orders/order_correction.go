@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -17,7 +17,7 @@ func orderCorrectionCmds(t *cli.Terminal) []*cobra.Command {
 		orderArticleCmd(t), orderCasesCmd(t), orderEnterCmd(t), orderHandOutCmd(t), orderAdjustCmd(t), orderOwedCmd(t),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "withdraw ID CODE…", Short: "Take articles out of an open order and its baskets",
-		}, func(cmd *wish.AmendOrder, in *cli.Inputs) {
+		}, func(cmd *orders.AmendOrder, in *cli.Inputs) {
 			in.Required(&cmd.Order)
 			in.Remaining(&cmd.Withdraw, 1)
 		}, "articles withdrawn"),
@@ -35,8 +35,8 @@ func orderArticleCmd(t *cli.Terminal) *cobra.Command {
 An article that the supplier's list lacks needs --new, --name and --price. The catalogue does
 not change. In a delivered order, --arrived adds goods that came instead of others.`,
 		Example: `coop order article k3fabcde rye --new --name "Rye flour" --price 1.80 --tax 7 --case 6`,
-	}, func(cmd *wish.AmendOrder, in *cli.Inputs) {
-		cmd.Articles = make([]wish.ArticleCorrection, 1)
+	}, func(cmd *orders.AmendOrder, in *cli.Inputs) {
+		cmd.Articles = make([]orders.ArticleCorrection, 1)
 		a := &cmd.Articles[0]
 		in.Required(&cmd.Order, &a.Code)
 		cli.FlagOrNil(in, in.String, &a.Name, "name", "name of the article")
@@ -67,9 +67,9 @@ func parseAssignments[T any](typed []string, form string, item func(name, value 
 	return all, nil
 }
 
-func parseEnteredLines(typed []string) ([]wish.EnteredLine, error) {
-	return parseAssignments(typed, "CODE=COUNT", func(code, n string) wish.EnteredLine {
-		return wish.EnteredLine{Code: code, Count: n}
+func parseEnteredLines(typed []string) ([]orders.EnteredLine, error) {
+	return parseAssignments(typed, "CODE=COUNT", func(code, n string) orders.EnteredLine {
+		return orders.EnteredLine{Code: code, Count: n}
 	})
 }
 
@@ -82,13 +82,13 @@ and you can put it on the shelf after settling. CODE= without a number returns t
 that the baskets fill.`,
 		Example: "coop order cases k3fabcde flour=2",
 		RunE: func(c *cobra.Command, a []string) error {
-			cases, err := parseAssignments(a[1:], "CODE=CASES", func(code, n string) wish.ArticleCases {
-				return wish.ArticleCases{Code: code, Cases: n}
+			cases, err := parseAssignments(a[1:], "CODE=CASES", func(code, n string) orders.ArticleCases {
+				return orders.ArticleCases{Code: code, Cases: n}
 			})
 			if err != nil {
 				return err
 			}
-			cmd := wish.SetOrderCases{Order: a[0], Cases: cases}
+			cmd := orders.SetOrderCases{Order: a[0], Cases: cases}
 			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
 				return t.Tr("cases saved. The net value is now %s", t.Sum(o.Value, o.Unit))
 			})
@@ -108,7 +108,7 @@ settlement, the member is asked to accept whatever goes beyond the maximum that 
 			if err != nil {
 				return err
 			}
-			cmd := wish.EnterBasket{Order: a[0], Who: a[1], Lines: lines}
+			cmd := orders.EnterBasket{Order: a[0], Who: a[1], Lines: lines}
 			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{Entered: &cmd}); err != nil {
 				return err
 			}
@@ -127,13 +127,13 @@ func orderHandOutCmd(t *cli.Terminal) *cobra.Command {
 WHO= without a quantity returns to what the order gives that member.`,
 		Example: "coop order hand-out k3fabcde potatoes Bo=0 Chi=2kg",
 		RunE: func(c *cobra.Command, a []string) error {
-			portions, err := parseAssignments(a[2:], "WHO=QUANTITY", func(who, n string) wish.HandedPortion {
-				return wish.HandedPortion{Code: a[1], Who: who, Quantity: n}
+			portions, err := parseAssignments(a[2:], "WHO=QUANTITY", func(who, n string) orders.HandedPortion {
+				return orders.HandedPortion{Code: a[1], Who: who, Quantity: n}
 			})
 			if err != nil {
 				return err
 			}
-			cmd := wish.HandOut{Order: a[0], Portions: portions}
+			cmd := orders.HandOut{Order: a[0], Portions: portions}
 			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{HandOut: &cmd}); err != nil {
 				return err
 			}
@@ -145,7 +145,7 @@ WHO= without a quantity returns to what the order gives that member.`,
 }
 
 func orderAdjustCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.AdjustOrder
+	var cmd orders.AdjustOrder
 	var refunds, charges []string
 	var look, yes bool
 	c := &cobra.Command{
@@ -158,7 +158,7 @@ allowance. With --article, an amount for a member replaces their part, and 0 lea
 coop order adjust k3fabcde "Flour was cheaper" --article flour --refund-each 0.20`,
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			cmd.Order, cmd.Reason = a[0], strings.Join(a[1:], " ")
-			amount := func(who, n string) wish.MemberAmount { return wish.MemberAmount{Who: who, Amount: n} }
+			amount := func(who, n string) orders.MemberAmount { return orders.MemberAmount{Who: who, Amount: n} }
 			if cmd.Refunds, err = parseAssignments(refunds, "WHO=AMOUNT", amount); err != nil {
 				return err
 			}
@@ -182,7 +182,7 @@ coop order adjust k3fabcde "Flour was cheaper" --article flour --refund-each 0.2
 }
 
 // adjustOrder shows what an adjustment does, and signs it once the user has confirmed it.
-func adjustOrder(t *cli.Terminal, ctx context.Context, cmd wish.AdjustOrder, look, yes bool) error {
+func adjustOrder(t *cli.Terminal, ctx context.Context, cmd orders.AdjustOrder, look, yes bool) error {
 	preview, err := cli.CallRoute(t, ctx, api.AdjustmentPreviewRoute, cmd)
 	if err != nil {
 		return err

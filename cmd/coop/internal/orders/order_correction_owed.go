@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -26,21 +26,21 @@ If they dispute it, a buyer can waive it or ask again.`,
 			in.BoolVar(&q.Ended, "all", false, "include amounts that were paid or waived")
 		}),
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID", Short: "Pay an amount that you owe"},
-			func(cmd *wish.AcceptDebt, in *cli.Inputs) { in.Required(&cmd.Debt) }, "amount paid"),
+			func(cmd *orders.AcceptDebt, in *cli.Inputs) { in.Required(&cmd.Debt) }, "amount paid"),
 		cli.SignCmd(t, &cobra.Command{Use: "dispute ID [NOTE…]", Short: "Tell the buyers that an amount is wrong"},
-			func(cmd *wish.DisputeDebt, in *cli.Inputs) {
+			func(cmd *orders.DisputeDebt, in *cli.Inputs) {
 				in.Required(&cmd.Debt)
 				in.Words(&cmd.Note, 0)
 			}, "amount disputed"),
 		cli.SignCmd(t, &cobra.Command{Use: "waive ID [NOTE…]", Short: "Drop an owed amount (buyers only)"},
-			func(cmd *wish.WaiveDebt, in *cli.Inputs) {
+			func(cmd *orders.WaiveDebt, in *cli.Inputs) {
 				in.Required(&cmd.Debt)
 				in.Words(&cmd.Note, 0)
 			}, "amount waived"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "ask ID REASON…", Short: "Ask a member again, or for another amount (buyers only)",
 			Example: `coop order owed ask m2qabcde "The cheese weighed 580 g" --amount 1.10`,
-		}, func(cmd *wish.RenewDebt, in *cli.Inputs) {
+		}, func(cmd *orders.RenewDebt, in *cli.Inputs) {
 			in.Required(&cmd.Debt)
 			in.Words(&cmd.Reason, 1)
 			in.StringVar(&cmd.Amount, "amount", "", "amount to ask for (default: the same as before)")

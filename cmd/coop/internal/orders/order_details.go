@@ -7,12 +7,12 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 // typedDetails is the input of the commands that describe an article or a shelf item.
 type typedDetails struct {
-	wish.DescribeArticle
+	orders.DescribeArticle
 	file *string
 }
 
@@ -45,7 +45,7 @@ func ownGoodsCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "own NAME", Short: "Say that a supplier stands for the co-op's own goods",
 		Long: `For its own goods, such as its bread, the co-op keeps what is paid and owes no supplier.`,
-	}, func(cmd *wish.SetOwnGoods, in *cli.Inputs) {
+	}, func(cmd *orders.SetOwnGoods, in *cli.Inputs) {
 		in.Required(&cmd.Supplier)
 		in.BoolVar(&cmd.Own, "own", true, "--own=false makes it an outside supplier again")
 	}, "supplier changed")

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -17,13 +17,13 @@ func orderPriceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "price ID CODE=NET…", Short: "Change prices in an open order", Args: cli.Args(cobra.MinimumNArgs(2)),
 		Example: "coop order price k3fabcde flour=1.60",
 		RunE: func(c *cobra.Command, a []string) error {
-			cmd := wish.ChangeOrderPrices{Order: a[0]}
+			cmd := orders.ChangeOrderPrices{Order: a[0]}
 			for _, typed := range a[1:] {
 				code, net, err := cli.CutAssignment(typed, "CODE=NET")
 				if err != nil {
 					return err
 				}
-				cmd.Prices = append(cmd.Prices, wish.ArticlePrice{Code: code, Net: net})
+				cmd.Prices = append(cmd.Prices, orders.ArticlePrice{Code: code, Net: net})
 			}
 			return t.Sign(c.Context(), cmd, "prices changed")
 		},
@@ -34,7 +34,7 @@ func orderCloseCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "close ID", Short: "Close an order and work out the cases to buy", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			return changeOrder(t, c.Context(), wish.CloseOrder{Order: a[0]}, a[0], func(o api.OrderResponse) string {
+			return changeOrder(t, c.Context(), orders.CloseOrder{Order: a[0]}, a[0], func(o api.OrderResponse) string {
 				if o.Status == "failed" {
 					return t.Tr("the order failed: %s is below the minimum of %s, so nobody is charged",
 						t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
@@ -52,10 +52,10 @@ func orderCloseCmd(t *cli.Terminal) *cobra.Command {
 func orderCancelCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "cancel ID", Short: "Cancel an order without charging anyone",
-	}, func(cmd *wish.CancelOrder, in *cli.Inputs) {
+	}, func(cmd *orders.CancelOrder, in *cli.Inputs) {
 		in.Required(&cmd.Order)
 		in.BoolVar(&cmd.Later, "later", false, "also stop repeating it, and cancel its later orders that are open")
-	}, func(ctx context.Context, cmd wish.CancelOrder) error {
+	}, func(ctx context.Context, cmd orders.CancelOrder) error {
 		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string {
 			if o.Repeat != nil {
 				return t.Tr("order cancelled. It still repeats; to stop that: coop order edit %s --repeat=false",
@@ -102,14 +102,14 @@ settled, you can run the command again to replace the delivery, or with --add to
 	return c
 }
 
-func parseDelivery(arrivals, weights []string) (cmd wish.DeliverOrder, err error) {
+func parseDelivery(arrivals, weights []string) (cmd orders.DeliverOrder, err error) {
 	for _, typed := range arrivals {
 		code, value, err := cli.CutAssignment(typed, "CODE=QUANTITY[@NET]")
 		if err != nil {
 			return cmd, err
 		}
 		quantity, net, _ := strings.Cut(value, "@")
-		cmd.Arrivals = append(cmd.Arrivals, wish.ArticleArrival{Code: code, Quantity: quantity, Net: net})
+		cmd.Arrivals = append(cmd.Arrivals, orders.ArticleArrival{Code: code, Quantity: quantity, Net: net})
 	}
 	for _, typed := range weights {
 		portion, weight, err := cli.CutAssignment(typed, "CODE:WHO=WEIGHT")
@@ -117,7 +117,7 @@ func parseDelivery(arrivals, weights []string) (cmd wish.DeliverOrder, err error
 		if err != nil || i < 0 {
 			return cmd, cli.UsageError("%q must have the form %s", typed, "CODE:WHO=WEIGHT")
 		}
-		cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: portion[:i], Who: portion[i+1:], Weight: weight})
+		cmd.Weights = append(cmd.Weights, orders.PortionWeight{Code: portion[:i], Who: portion[i+1:], Weight: weight})
 	}
 	return cmd, nil
 }
@@ -127,7 +127,7 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "settle ID", Short: "Charge the members for a delivered order", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			cmd := wish.SettleOrder{Order: a[0]}
+			cmd := orders.SettleOrder{Order: a[0]}
 			asks := !yes && !t.JSON && !t.Quiet && t.CanPrompt()
 			o, cost, err := reviewSettlement(t, c.Context(), &cmd)
 			if err == nil && (look || asks) {
@@ -159,7 +159,7 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 
 // reviewSettlement returns the order as it would be settled, and what its supplier gets. It binds w to its totals.
 func reviewSettlement(
-	t *cli.Terminal, ctx context.Context, cmd *wish.SettleOrder,
+	t *cli.Terminal, ctx context.Context, cmd *orders.SettleOrder,
 ) (o api.OrderResponse, cost string, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		if err := c.Try(ctx, *cmd); err != nil {
@@ -203,7 +203,7 @@ func printSettlement(t *cli.Terminal, o api.OrderResponse, cost string) error {
 }
 
 func orderRefundCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.RefundOrder
+	var cmd orders.RefundOrder
 	c := &cobra.Command{
 		Use: "refund ID WHO CODE=COUNT", Short: "Refund spoiled goods or a deposit", Args: cli.Args(cobra.ExactArgs(3)),
 		Example: "coop order refund k3fabcde Bo juice=6 --empties",
@@ -236,7 +236,8 @@ func orderEmptiesCmd(t *cli.Terminal) *cobra.Command {
 				return err
 			}
 			before := waitingCosts(t, c.Context())
-			if err := t.Sign(c.Context(), wish.ReturnEmpties{Who: a[0], Lines: lines}, "refund recorded"); err != nil {
+			if err := t.Sign(c.Context(), orders.ReturnEmpties{Who: a[0], Lines: lines},
+				"refund recorded"); err != nil {
 				return err
 			}
 			for _, cost := range waitingCosts(t, c.Context()) {

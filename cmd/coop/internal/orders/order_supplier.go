@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -56,10 +56,10 @@ func printCatalogue(t *cli.Terminal, out api.CatalogueResponse) {
 func supplierAddCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "add NAME", Short: "Add a supplier without a catalogue",
-	}, func(cmd *wish.AddSupplier, in *cli.Inputs) {
+	}, func(cmd *orders.AddSupplier, in *cli.Inputs) {
 		in.Required(&cmd.Name)
 		cli.UnitFlag(in.Cmd, &cmd.Unit)
-	}, func(ctx context.Context, cmd wish.AddSupplier) error {
+	}, func(ctx context.Context, cmd orders.AddSupplier) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 			made, err := c.Do(ctx, cmd)
 			if err != nil {

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 func catalogueArticleCmd(t *cli.Terminal) *cobra.Command {
@@ -13,7 +13,7 @@ func catalogueArticleCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add SUPPLIER NAME", Short: "Add an article to a catalogue",
 			Example: "coop supplier article add Mill Oats --price 2.60 --tax 7 --measure '500 g' --case 6",
-		}, func(cmd *wish.AddCatalogueArticle, in *cli.Inputs) {
+		}, func(cmd *orders.AddCatalogueArticle, in *cli.Inputs) {
 			cmd.Name = new("")
 			in.Required(&cmd.Supplier, cmd.Name)
 			bindCatalogueFields(&cmd.CatalogueFields, in)
@@ -21,14 +21,14 @@ func catalogueArticleCmd(t *cli.Terminal) *cobra.Command {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "edit SUPPLIER ARTICLE", Short: "Change an article of a catalogue",
 			Example: "coop supplier article edit Mill oats --price 2.75",
-		}, func(cmd *wish.EditCatalogueArticle, in *cli.Inputs) {
+		}, func(cmd *orders.EditCatalogueArticle, in *cli.Inputs) {
 			in.Required(&cmd.Supplier, &cmd.Article)
 			cli.FlagOrNil(in, in.String, &cmd.Name, "name", "new name of the article")
 			bindCatalogueFields(&cmd.CatalogueFields, in)
 		}, "article changed in the catalogue"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "remove SUPPLIER ARTICLE...", Short: "Remove articles from a catalogue",
-		}, func(cmd *wish.RemoveCatalogueArticles, in *cli.Inputs) {
+		}, func(cmd *orders.RemoveCatalogueArticles, in *cli.Inputs) {
 			in.Required(&cmd.Supplier)
 			in.Remaining(&cmd.Articles, 1)
 		}, "removed from the catalogue"),
@@ -40,7 +40,7 @@ func catalogueArticleCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func bindCatalogueFields(f *wish.CatalogueFields, in *cli.Inputs) {
+func bindCatalogueFields(f *orders.CatalogueFields, in *cli.Inputs) {
 	cli.FlagOrNil(in, in.String, &f.Code, "code", "the supplier's code for the article")
 	cli.FlagOrNil(in, in.String, &f.Price, "price", "price of one piece or kilogram, without tax")
 	in.BoolVar(&f.WithTax, "with-tax", false, "the price includes tax")

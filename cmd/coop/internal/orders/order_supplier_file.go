@@ -8,12 +8,12 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/node/format/pricelist"
-	"coop/node/wish"
+	"coop/node/service/orders"
 )
 
 // supplierFileFlags holds the flags that say how to read a supplier's price list.
 type supplierFileFlags struct {
-	wish.SupplierFile
+	orders.SupplierFile
 	columns  []string // the values of --map, as FIELD=COLUMN
 	taxCodes []string // the values of --tax-code, as CODE=PERCENT
 }
@@ -37,7 +37,7 @@ func (f *supplierFileFlags) bind(c *cobra.Command) {
 }
 
 // read returns the options with the file that the only argument names, or without a file if there is no argument.
-func (f *supplierFileFlags) read(t *cli.Terminal, args []string) (out wish.SupplierFile, err error) {
+func (f *supplierFileFlags) read(t *cli.Terminal, args []string) (out orders.SupplierFile, err error) {
 	columns, err := shared.ParseColumns(f.columns)
 	if err != nil || len(args) == 0 {
 		return f.SupplierFile, err

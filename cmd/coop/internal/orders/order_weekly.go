@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -24,7 +24,7 @@ func orderEditCmd(t *cli.Terminal) *cobra.Command {
 pickup time or the minimum. Members are told of a new closing time or pickup time. If the
 order repeats, later orders follow the new terms, unless you add --only-this.`,
 		Example: `coop order edit k3fabcde --until "2030-05-14 18:00"`,
-	}, func(cmd *wish.EditOrder, in *cli.Inputs) {
+	}, func(cmd *orders.EditOrder, in *cli.Inputs) {
 		in.Required(&cmd.Order)
 		cli.FlagOrNil(in, in.String, &cmd.Title, "title", "new title")
 		cli.FlagOrNil(in, in.String, &cmd.Note, "note", "note for the members, such as when to collect the goods")
@@ -43,7 +43,7 @@ order repeats, later orders follow the new terms, unless you add --only-this.`,
 		cli.FlagOrNil(in, in.StringArray, &cmd.Categories, "category",
 			"offer only this category, also in later orders (repeatable; empty offers all)")
 		in.BoolVar(&cmd.Once, "only-this", false, "change only this order, and not the later ones")
-	}, func(ctx context.Context, cmd wish.EditOrder) error {
+	}, func(ctx context.Context, cmd orders.EditOrder) error {
 		if cmd.Series != nil {
 			t.Note("standing orders stay with their series. With a new name, members must set them up again")
 		}
@@ -64,11 +64,11 @@ func orderSkipCmd(t *cli.Terminal) *cobra.Command {
 		Use: "skip ID DAY", Short: "Make a repeating order skip holidays",
 		Long:    `No order opens whose pickup, or else whose deadline, is on one of these days.`,
 		Example: "coop order skip k3fabcde 2030-12-24 --until 2031-01-06",
-	}, func(cmd *wish.SkipOrderDates, in *cli.Inputs) {
+	}, func(cmd *orders.SkipOrderDates, in *cli.Inputs) {
 		in.Required(&cmd.Order, &cmd.First)
 		in.StringVar(&cmd.Last, "until", "", "the last day to skip")
 		in.BoolVar(&cmd.Undo, "undo", false, "remove the break that has this day")
-	}, func(ctx context.Context, cmd wish.SkipOrderDates) error {
+	}, func(ctx context.Context, cmd orders.SkipOrderDates) error {
 		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string { return orderUpdated(t, o) })
 	})
 }
@@ -86,10 +86,10 @@ func orderReopenCmd(t *cli.Terminal) *cobra.Command {
 		Use: "reopen ID", Short: "Let members change their baskets in a closed order again",
 		Long: `Opens a closed order again, with its baskets. If its closing time has passed and you give no
 new one, it stays open until you close it. Later orders of a repeating one keep their times.`,
-	}, func(cmd *wish.ReopenOrder, in *cli.Inputs) {
+	}, func(cmd *orders.ReopenOrder, in *cli.Inputs) {
 		in.Required(&cmd.Order)
 		in.StringVar(&cmd.Closes, "until", "", `when the order closes automatically, such as "2030-05-14 18:00"`)
-	}, func(ctx context.Context, cmd wish.ReopenOrder) error {
+	}, func(ctx context.Context, cmd orders.ReopenOrder) error {
 		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string {
 			if o.Closes == nil {
 				return t.Tr("order reopened until you close it")
@@ -101,7 +101,7 @@ new one, it stays open until you close it. Later orders of a repeating one keep 
 
 func orderNextCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{Use: "next ID", Short: "Open the next order of a repeating one now"},
-		func(cmd *wish.OpenNextOrder, in *cli.Inputs) { in.Required(&cmd.Order) }, "next order opened",
+		func(cmd *orders.OpenNextOrder, in *cli.Inputs) { in.Required(&cmd.Order) }, "next order opened",
 		"see the articles: coop order show ID")
 }
 

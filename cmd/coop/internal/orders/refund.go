@@ -4,13 +4,13 @@ import (
 	"context"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
 // signRefund signs a refund. It then asks held whether the refund must wait for a second signer, and says so.
 func signRefund[Q, A any](
-	t *cli.Terminal, ctx context.Context, cmd wish.Command, done string, r api.Route[Q, A], q Q,
+	t *cli.Terminal, ctx context.Context, cmd command.Command, done string, r api.Route[Q, A], q Q,
 	held func(A) *api.Localized,
 ) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {

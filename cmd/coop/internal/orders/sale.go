@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/sales"
 	"coop/ui/api"
 )
 
@@ -31,18 +31,18 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.QueryCmd(t, api.SaleRoute, printSale,
 			&cobra.Command{Use: "show ID", Short: "Show a sale, by its ID or reference"}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "complete ID", Short: "Record that the customer has the goods"},
-			func(cmd *wish.CloseSale, in *cli.Inputs) {
+			func(cmd *sales.CloseSale, in *cli.Inputs) {
 				in.Required(&cmd.Sale)
 				in.StringVar(&cmd.Date, "day", "", "the day of the hand-over")
 			}, "sale completed"),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a sale, and make its goods available again"},
-			func(cmd *wish.CloseSale, in *cli.Inputs) {
+			func(cmd *sales.CloseSale, in *cli.Inputs) {
 				cmd.Cancel = true
 				in.BoolVar(&cmd.Unordered, "unordered", false, "also take its goods off a closed order's supplier list")
 				in.Required(&cmd.Sale)
 			}, "sale cancelled"),
 		cli.SignCmd(t, &cobra.Command{Use: "reprice ID AMOUNT", Short: "Correct the total of a sale"},
-			func(cmd *wish.RepriceSale, in *cli.Inputs) {
+			func(cmd *sales.RepriceSale, in *cli.Inputs) {
 				in.Required(&cmd.Sale, &cmd.Amount)
 				in.StringVar(&cmd.For, "for", "", "the article or tax rate that the difference is for")
 			}, "total corrected"),
@@ -50,12 +50,12 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 			bindSalePayment, "entry signed. It is booked once a second person confirms it"),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "collect ID...", Short: "Record that customers paid in full and have their goods",
-		}, func(cmd *wish.PaySales, in *cli.Inputs) {
+		}, func(cmd *sales.PaySales, in *cli.Inputs) {
 			in.Remaining(&cmd.Sales, 1)
 			in.StringVar(&cmd.Account, "account", "", "the bank or cash account (default: the cash box)")
 		}, "entry signed. It is booked once a second person confirms it"),
 		cli.SignCmd(t, &cobra.Command{Use: "refund ID [AMOUNT]", Short: "Record a refund to a customer"},
-			func(cmd *wish.PaySale, in *cli.Inputs) {
+			func(cmd *sales.PaySale, in *cli.Inputs) {
 				cmd.Refund = true
 				bindSalePayment(cmd, in)
 			}, "entry signed. It is booked once a second person confirms it"),
@@ -67,7 +67,7 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 	cli.MustFind(root, "listing").AddCommand(publishCommands(t)...)
 }
 
-func bindSalePayment(cmd *wish.PaySale, in *cli.Inputs) {
+func bindSalePayment(cmd *sales.PaySale, in *cli.Inputs) {
 	in.Required(&cmd.Sale)
 	in.Optional(&cmd.Amount)
 	in.StringVar(&cmd.Account, "account", "", "the bank or cash account (default: the cash box)")

@@ -11,8 +11,8 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -47,7 +47,7 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	made, err := t.Do(ctx, wish.OpenSale{Items: items, Amount: s.total})
+	made, err := t.Do(ctx, sales.OpenSale{Items: items, Amount: s.total})
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 }
 
 // items finds each of the goods by its code or title.
-func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.SaleItem, err error) {
+func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []view.SaleItem, err error) {
 	all, err := cli.CallAllPages(t, ctx, api.ProductsRoute, api.ProductsRequest{Late: true})
 	if err != nil {
 		return nil, err
@@ -71,27 +71,27 @@ func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []desk.Sal
 		return nil, parse.Or(err, reason.New("deal/moment", s.day))
 	}
 	date := func(at time.Time) string { return at.Local().Format(time.DateOnly) }
-	var products []desk.Product
+	var products []sales.Product
 	mine := map[string]bool{}
 	for _, p := range all.Products {
 		if s.day != "" && !p.Pickup.IsZero() && date(p.Pickup) != date(day.Start) {
 			continue
 		}
 		products = append(products,
-			desk.Product{Key: p.Key, Title: p.Title, Code: p.Code, Weighed: p.Weighed, Bookable: p.Bookable,
+			sales.Product{Key: p.Key, Title: p.Title, Code: p.Code, Weighed: p.Weighed, Bookable: p.Bookable,
 				Late: p.Late, Measure: p.Measure, Pickup: p.Pickup})
 		mine[p.Key] = p.Mine
 	}
 	for _, typed := range s.goods {
 		name, quantity, _ := cli.CutLastEquals(typed)
-		p, err := desk.FindProduct(products, name, func(p desk.Product) bool { return mine[p.Key] })
-		hasDay := func(p desk.Product) bool { return !p.Pickup.IsZero() }
+		p, err := sales.FindProduct(products, name, func(p sales.Product) bool { return mine[p.Key] })
+		hasDay := func(p sales.Product) bool { return !p.Pickup.IsZero() }
 		if err != nil && len(products) < len(all.Products) && !slices.ContainsFunc(products, hasDay) {
 			return nil, cli.WithHint(err, "no order is open for that day")
 		} else if err != nil {
 			return nil, err
 		}
-		item, err := wish.ReadSaleItem(p, quantity, s.from, s.until, t.Now())
+		item, err := sales.ReadSaleItem(p, quantity, s.from, s.until, t.Now())
 		if err != nil {
 			return nil, err
 		}

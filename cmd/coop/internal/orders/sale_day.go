@@ -8,7 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
 	"coop/ui/api"
 )
 
@@ -20,15 +21,15 @@ func dayCommands(t *cli.Terminal) []*cobra.Command {
 			func(q *api.SaleDayRequest, in *cli.Inputs) { in.Optional(&q.ID) }),
 		saleMadeCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "hand-over ID...", Short: "Record that several customers have their goods"},
-			func(cmd *wish.HandOver, in *cli.Inputs) {
+			func(cmd *sales.HandOver, in *cli.Inputs) {
 				in.Remaining(&cmd.Sales, 1)
 				in.BoolVar(&cmd.Cash, "cash", false, "they paid what was still due in cash")
 				in.StringVar(&cmd.Coin, "coin", "", "the smallest coin, to which cash is rounded")
 			}, "sale completed"),
 		cli.SignCmd(t, &cobra.Command{Use: "reopen ID", Short: "Take back that a customer has their goods"},
-			func(cmd *wish.ReopenSale, in *cli.Inputs) { in.Required(&cmd.Sale) }, "sale reopened"),
+			func(cmd *sales.ReopenSale, in *cli.Inputs) { in.Required(&cmd.Sale) }, "sale reopened"),
 		cli.SignCmd(t, &cobra.Command{Use: "finish ORDER", Short: "Finish a pickup day, and charge its members"},
-			func(cmd *wish.SettleOrder, in *cli.Inputs) { in.Required(&cmd.Order) }, "day finished"),
+			func(cmd *orders.SettleOrder, in *cli.Inputs) { in.Required(&cmd.Order) }, "day finished"),
 	}
 }
 
@@ -36,14 +37,14 @@ func saleMadeCmd(t *cli.Terminal) *cobra.Command {
 	var made []string
 	return cli.Declare(t, &cobra.Command{
 		Use: "made ORDER [CODE=QUANTITY]...", Short: "Mark a day's goods as ready, with any quantities that differ",
-	}, func(cmd *wish.DeliverOrder, in *cli.Inputs) {
+	}, func(cmd *orders.DeliverOrder, in *cli.Inputs) {
 		cmd.Add = true
 		in.Required(&cmd.Order)
 		in.Remaining(&made, 0)
-	}, func(ctx context.Context, cmd wish.DeliverOrder) error {
+	}, func(ctx context.Context, cmd orders.DeliverOrder) error {
 		for _, typed := range made {
 			code, quantity, _ := cli.CutLastEquals(typed)
-			cmd.Arrivals = append(cmd.Arrivals, wish.ArticleArrival{Code: code, Quantity: cmp.Or(quantity, typed)})
+			cmd.Arrivals = append(cmd.Arrivals, orders.ArticleArrival{Code: code, Quantity: cmp.Or(quantity, typed)})
 		}
 		return t.Sign(ctx, cmd, "goods marked as ready")
 	})

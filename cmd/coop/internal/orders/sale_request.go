@@ -9,16 +9,16 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/text"
-	"coop/node/desk"
+	"coop/node/service/sales"
 	"coop/ui/api"
 )
 
 // SaleTasks says how the status prints customers' requests.
 var SaleTasks = shared.TaskFormats{
-	desk.TaskRequest: {Command: func(_ api.Status, task api.Task) string {
+	sales.TaskRequest: {Command: func(_ api.Status, task api.Task) string {
 		return "coop sale customer " + task.About.ID.Short()
 	}},
-	desk.TaskSaleDay: {Command: func(_ api.Status, task api.Task) string {
+	sales.TaskSaleDay: {Command: func(_ api.Status, task api.Task) string {
 		return "coop sale day " + task.About.ID.Short()
 	}},
 }

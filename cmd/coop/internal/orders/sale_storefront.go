@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node"
-	"coop/node/wish"
+	"coop/node/service/sales"
 	"coop/ui/api"
 )
 
@@ -15,9 +15,9 @@ import (
 func publishCommands(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
 		cli.SignCmd(t, &cobra.Command{Use: "publish ID...", Short: "Show your offers in the public storefront"},
-			func(cmd *wish.PublishListings, in *cli.Inputs) { in.Remaining(&cmd.Listings, 1) }, "storefront updated"),
+			func(cmd *sales.PublishListings, in *cli.Inputs) { in.Remaining(&cmd.Listings, 1) }, "storefront updated"),
 		cli.SignCmd(t, &cobra.Command{Use: "unpublish ID...", Short: "Remove your offers from the public storefront"},
-			func(cmd *wish.PublishListings, in *cli.Inputs) {
+			func(cmd *sales.PublishListings, in *cli.Inputs) {
 				cmd.Private = true
 				in.Remaining(&cmd.Listings, 1)
 			}, "storefront updated"),
@@ -37,7 +37,7 @@ func storefrontSettingCommands(t *cli.Terminal) []*cobra.Command {
 	}
 }
 
-func bindStorefrontDetails(cmd *wish.EditStorefront, in *cli.Inputs) {
+func bindStorefrontDetails(cmd *sales.EditStorefront, in *cli.Inputs) {
 	text := func(field **string, flag, help string) { in.OrStdin(cli.FlagOrNil(in, in.String, field, flag, help)) }
 	text(&cmd.Name, "name", cli.Msg("the name that customers see"))
 	text(&cmd.Tagline, "tagline", cli.Msg("one line below the name"))

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -34,12 +34,12 @@ func addShelfCommands(t *cli.Terminal, root *cobra.Command) {
 		}),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "surplus ORDER", Short: "Put what is left from an order on the shelf (buyers only)",
-		}, func(cmd *wish.ShelveSurplus, in *cli.Inputs) { in.Required(&cmd.Order) }, "stock updated"),
+		}, func(cmd *orders.ShelveSurplus, in *cli.Inputs) { in.Required(&cmd.Order) }, "stock updated"),
 		cli.SignCmd(t, &cobra.Command{Use: "pay ID", Short: "Pay an unpaid purchase"},
-			func(cmd *wish.PayBooking, in *cli.Inputs) { in.Required(&cmd.Booking) }, "purchase paid"),
+			func(cmd *orders.PayBooking, in *cli.Inputs) { in.Required(&cmd.Booking) }, "purchase paid"),
 		cli.Declare(t, &cobra.Command{Use: "refund ID", Short: "Reverse someone else's purchase (buyers only)"},
-			func(cmd *wish.RefundBooking, in *cli.Inputs) { in.Required(&cmd.Booking) },
-			func(ctx context.Context, cmd wish.RefundBooking) error {
+			func(cmd *orders.RefundBooking, in *cli.Inputs) { in.Required(&cmd.Booking) },
+			func(ctx context.Context, cmd orders.RefundBooking) error {
 				return signRefund(t, ctx, cmd, t.Tr("purchase reversed"), api.BookingRoute,
 					api.IDRequest{ID: cmd.Booking},
 					func(b api.ShelfBooking) *api.Localized { return b.Held })
@@ -64,13 +64,13 @@ func shelfTakeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "take ITEM[=QUANTITY]...", Short: "Buy items from the shelf", Args: cli.Args(cobra.MinimumNArgs(1)),
 		Example: "coop shelf take oil rice=750g",
 		RunE: func(c *cobra.Command, a []string) error {
-			var cmd wish.TakeFromShelf
+			var cmd orders.TakeFromShelf
 			for _, typed := range a {
 				code, quantity, ok := cli.CutLastEquals(typed)
 				if !ok {
 					quantity = "1"
 				}
-				cmd.Items = append(cmd.Items, wish.TakenItem{Code: code, Quantity: quantity})
+				cmd.Items = append(cmd.Items, orders.TakenItem{Code: code, Quantity: quantity})
 			}
 			made, err := t.Do(c.Context(), cmd)
 			if err != nil {
@@ -90,8 +90,8 @@ func shelfStockCmd(t *cli.Terminal) *cobra.Command {
 		Use: "stock CODE", Short: "Add, change, count or remove an item (buyers only)",
 		Example: `coop shelf stock rice --name "Basmati rice" --weighed --price 3.20 --add 25kg
 coop shelf stock rice --counted 18.5kg`,
-	}, func(cmd *wish.StockShelf, in *cli.Inputs) {
-		cmd.Items = make([]wish.ShelfItem, 1)
+	}, func(cmd *orders.StockShelf, in *cli.Inputs) {
+		cmd.Items = make([]orders.ShelfItem, 1)
 		item := &cmd.Items[0]
 		in.Required(&item.Code)
 		in.StringVar(&item.Name, "name", "", "name of the item; a new one needs it")
@@ -110,8 +110,8 @@ func shelfEditCmd(t *cli.Terminal) *cobra.Command {
 		Use: "edit CODE", Short: "Change an item's name, price or measure (buyers only)",
 		Example: `coop shelf edit rice --name "Brown rice" --price 3.40
 coop shelf edit rice --per piece --price 1.70 --counted 12`,
-	}, func(cmd *wish.StockShelf, in *cli.Inputs) {
-		cmd.Items = make([]wish.ShelfItem, 1)
+	}, func(cmd *orders.StockShelf, in *cli.Inputs) {
+		cmd.Items = make([]orders.ShelfItem, 1)
 		item := &cmd.Items[0]
 		in.Required(&item.Code)
 		in.StringVar(&item.Name, "name", "", "new name of the item")

@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/api"
 )
 
@@ -25,12 +25,12 @@ func addShiftCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "show ID", Short: "List all dates of a shift",
 		}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "join ID", Short: "Sign up for a shift, or join its waiting list"},
-			func(cmd *wish.JoinShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) }, "sign-up saved"),
+			func(cmd *work.JoinShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) }, "sign-up saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "leave ID", Short: "Withdraw from a shift"},
-			func(cmd *wish.LeaveShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) },
+			func(cmd *work.LeaveShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) },
 			"sign-up withdrawn"),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a date of a shift that you organize"},
-			func(cmd *wish.CancelShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) }, "date cancelled"),
+			func(cmd *work.CancelShift, in *cli.Inputs) { bindShiftDate(in, &cmd.Shift, &cmd.Date) }, "date cancelled"),
 		shiftConfirmCmd(t), shiftPointsCmd(t),
 	)
 	root.AddCommand(c)
@@ -40,7 +40,7 @@ func shiftOpenCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "open", Short: "Plan a shift",
 		Example: `coop shift open --title "Unload van" --from "2027-01-05 16:00" --until 18:00 --places 2 --dates 4`,
-	}, func(cmd *wish.OpenShift, in *cli.Inputs) {
+	}, func(cmd *work.OpenShift, in *cli.Inputs) {
 		in.StringVar(&cmd.Title, "title", "", "what needs to be done")
 		in.StringVar(&cmd.Note, "note", "", "a note, such as where to meet")
 		in.StringVar(&cmd.Start, "from", "", "first date and start time")
@@ -58,7 +58,7 @@ func shiftEditCmd(t *cli.Terminal) *cobra.Command {
 		Long: "Everyone who signed up is notified. Dates that are confirmed or cancelled do not change.",
 		Example: `coop shift edit ID --places 3 --note "At the back door"
 coop shift edit ID --number 2 --from "2027-01-13 17:00" --until 19:00 --later`,
-	}, func(cmd *wish.EditShift, in *cli.Inputs) {
+	}, func(cmd *work.EditShift, in *cli.Inputs) {
 		bindShiftDate(in, &cmd.Shift, &cmd.Date)
 		cli.FlagOrNil(in, in.String, &cmd.Title, "title", "what needs to be done")
 		cli.FlagOrNil(in, in.String, &cmd.Note, "note", "a note, such as where to meet")
@@ -81,7 +81,7 @@ func shiftConfirmCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "confirm ID [NAME...]", Short: "Confirm who attended a shift",
 		Long: "The organizer confirms everyone else, and one of them then confirms the organizer.",
-	}, func(cmd *wish.ConfirmShift, in *cli.Inputs) {
+	}, func(cmd *work.ConfirmShift, in *cli.Inputs) {
 		bindShiftDate(in, &cmd.Shift, &cmd.Date)
 		in.Remaining(&cmd.Attended, 0)
 	}, "attendance confirmed")

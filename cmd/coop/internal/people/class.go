@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -23,9 +23,9 @@ coop proposal open --title Workers --effect class-move:Workers,Bo`,
 			Use: "list", Short: "List the classes with their terms and members",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "consent CLASS", Short: "Agree to be moved to a class that has no vote"},
-			func(cmd *wish.ConsentToClass, in *cli.Inputs) { in.Words(&cmd.Class, 1) },
+			func(cmd *people.ConsentToClass, in *cli.Inputs) { in.Words(&cmd.Class, 1) },
 			"consent recorded; you keep your vote until the members move you"),
-		cli.SignCmd[wish.WithdrawClassConsent](t, &cobra.Command{
+		cli.SignCmd[people.WithdrawClassConsent](t, &cobra.Command{
 			Use: "withdraw", Short: "Withdraw that consent before you are moved",
 		}, nil, "consent withdrawn"),
 	)

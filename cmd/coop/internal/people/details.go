@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -22,7 +22,7 @@ func detailsCmd(t *cli.Terminal) *cobra.Command {
 		}, nil),
 		detailsExportCmd(t),
 		confirmedCmd(t, &cobra.Command{Use: "erase [PERSON] --yes", Short: "Erase a person's private details"},
-			func(cmd *wish.ErasePrivateDetails, in *cli.Inputs) { in.Optional(&cmd.Who) }),
+			func(cmd *people.ErasePrivateDetails, in *cli.Inputs) { in.Optional(&cmd.Who) }),
 	)
 	return c
 }
@@ -32,15 +32,15 @@ func detailsEditCmd(t *cli.Terminal) *cobra.Command {
 		Use: "edit [PERSON]", SuggestFor: []string{"set"},
 		Short:   "Change your private details or, as an admin, anyone's",
 		Example: `coop details edit --address "14 Alder Row" --telephone "555 0134"`,
-	}, func(cmd *wish.SavePrivateDetails, in *cli.Inputs) {
+	}, func(cmd *people.SavePrivateDetails, in *cli.Inputs) {
 		in.Optional(&cmd.Who)
 		cli.FlagOrNil(in, in.String, &cmd.LegalName, "name", "full legal name")
 		cli.FlagOrNil(in, in.String, &cmd.Address, "address", "postal address")
 		cli.FlagOrNil(in, in.String, &cmd.Phone, "telephone", "phone number")
 		cli.FlagOrNil(in, in.String, &cmd.Email, "email", "email address")
 		cli.FlagOrNil(in, in.String, &cmd.Notes, "text", "anything else")
-	}, func(ctx context.Context, cmd wish.SavePrivateDetails) (err error) {
-		if cmd == (wish.SavePrivateDetails{Who: cmd.Who}) {
+	}, func(ctx context.Context, cmd people.SavePrivateDetails) (err error) {
+		if cmd == (people.SavePrivateDetails{Who: cmd.Who}) {
 			return cli.UsageError("give --name, --address, --telephone, --email or --text")
 		}
 		if cmd.Notes != nil {

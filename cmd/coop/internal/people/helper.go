@@ -9,8 +9,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -23,14 +22,14 @@ func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.SignCmd(t, &cobra.Command{
 			Use: "add NAME", Short: "Let someone act on your account, or change what they may do",
 			Example: "coop helper add Bo --limit 50 --may order,pay",
-		}, func(cmd *wish.AddHelper, in *cli.Inputs) {
+		}, func(cmd *people.AddHelper, in *cli.Inputs) {
 			bindHelper(&cmd.Helper, &cmd.Of, in)
 			bindPowers(&cmd.Powers, in)
 		}, "helper saved"),
 		cli.SignCmd(t, &cobra.Command{Use: "renew NAME", Short: "Make a helper's whole total available again"},
-			func(cmd *wish.RenewHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "total renewed"),
+			func(cmd *people.RenewHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "total renewed"),
 		cli.SignCmd(t, &cobra.Command{Use: "remove NAME", Short: "Stop someone from acting on your account"},
-			func(cmd *wish.RemoveHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "helper removed"),
+			func(cmd *people.RemoveHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "helper removed"),
 		cli.ListCmd(t, api.HelpersRoute, printHelpers, &cobra.Command{
 			Use: "list [WHO]", Short: "List a person's helpers, and the people they help", Aliases: []string{"ls"},
 			Annotations: cli.ListOf("Helpers", "Accounts"),
@@ -59,20 +58,20 @@ func bindHelper(helper, of *string, in *cli.Inputs) {
 	in.StringVar(of, "of", "", "whose helper they are, if not yours")
 }
 
-func bindPowers(p *wish.Powers, in *cli.Inputs) {
+func bindPowers(p *people.Powers, in *cli.Inputs) {
 	in.StringArrayVar(&p.Limits, "limit", nil,
 		"the total that a helper may spend until it is renewed (once per currency)")
 	in.StringSliceVar(&p.May, "may", nil, "what a helper may do: order, pay, trade, shifts (default: all)")
 }
 
-func bindWithoutDevice(on *bool, helpers *[]string, p *wish.Powers, in *cli.Inputs) {
+func bindWithoutDevice(on *bool, helpers *[]string, p *people.Powers, in *cli.Inputs) {
 	in.BoolVar(on, "without-device", false, "admit people who have not joined, as members without a device")
 	in.StringArrayVar(helpers, "helper", nil, "who acts for them: a name, or role:NAME (repeatable)")
 	bindPowers(p, in)
 }
 
 // checkWithoutDevice refuses the flags about helpers unless members without a device are admitted.
-func checkWithoutDevice(on bool, helpers []string, p wish.Powers) error {
+func checkWithoutDevice(on bool, helpers []string, p people.Powers) error {
 	if !on && len(helpers)+len(p.Limits)+len(p.May) > 0 {
 		return cli.UsageError("--helper, --limit and --may need --without-device")
 	}
@@ -85,10 +84,10 @@ func memberProposeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "propose NAME…", Short: "Propose guests for membership",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		Example:           `coop member propose --without-device "Mrs Lind" --helper Bo`,
-	}, func(cmd *wish.ProposeWithoutDevice, in *cli.Inputs) {
+	}, func(cmd *people.ProposeWithoutDevice, in *cli.Inputs) {
 		in.Remaining(&cmd.Names, 1)
 		bindWithoutDevice(&withoutDevice, &cmd.Helpers, &cmd.Powers, in)
-	}, func(ctx context.Context, cmd wish.ProposeWithoutDevice) error {
+	}, func(ctx context.Context, cmd people.ProposeWithoutDevice) error {
 		if err := checkWithoutDevice(withoutDevice, cmd.Helpers, cmd.Powers); err != nil {
 			return err
 		}
@@ -106,21 +105,21 @@ func memberProposeCmd(t *cli.Terminal) *cobra.Command {
 func memberLinkCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "link NAME [GUEST]", Short: "Give a member their first device, which has joined as a guest",
-	}, func(cmd *wish.ChangeMember, in *cli.Inputs) {
+	}, func(cmd *people.ChangeMember, in *cli.Inputs) {
 		cmd.What = member.ChangeLink
 		in.Required(&cmd.Who)
 		in.Optional(&cmd.Guest)
-	}, func(ctx context.Context, cmd wish.ChangeMember) error { return changeMember(t, ctx, cmd) })
+	}, func(ctx context.Context, cmd people.ChangeMember) error { return changeMember(t, ctx, cmd) })
 }
 
 func memberDisputeCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "dispute NAME", SuggestFor: []string{"object"},
 		Short: "Object to a member's first device before it is confirmed",
-	}, func(cmd *wish.ObjectToLink, in *cli.Inputs) {
+	}, func(cmd *people.ObjectToLink, in *cli.Inputs) {
 		in.Required(&cmd.Who)
 		in.BoolVar(&cmd.Withdraw, "withdraw", false, "withdraw your objection")
-	}, func(ctx context.Context, cmd wish.ObjectToLink) error {
+	}, func(ctx context.Context, cmd people.ObjectToLink) error {
 		if cmd.Withdraw {
 			return t.Sign(ctx, cmd, "objection withdrawn")
 		}
@@ -133,14 +132,14 @@ func memberRecordCmd(t *cli.Terminal) *cobra.Command {
 		Use: "record WHO CHANGE [NAME]", Short: "Record a change to a member without a device",
 		Long:    "CHANGE is resigned, died or returned, which two officers sign; withdraw; or name.",
 		Example: `coop member record "Mrs Lind" resigned`,
-	}, func(cmd *wish.ChangeMember, in *cli.Inputs) {
+	}, func(cmd *people.ChangeMember, in *cli.Inputs) {
 		in.Required(&cmd.Who, &cmd.What)
 		in.Optional(&cmd.Name)
-	}, func(ctx context.Context, cmd wish.ChangeMember) error { return changeMember(t, ctx, cmd) })
+	}, func(ctx context.Context, cmd people.ChangeMember) error { return changeMember(t, ctx, cmd) })
 }
 
 // changeMember signs a change, and says if it still needs a second officer.
-func changeMember(t *cli.Terminal, ctx context.Context, cmd wish.ChangeMember) error {
+func changeMember(t *cli.Terminal, ctx context.Context, cmd people.ChangeMember) error {
 	if err := t.Sign(ctx, cmd, "change signed"); err != nil || t.JSON || cmd.What == member.ChangeName {
 		return err
 	}
@@ -188,7 +187,7 @@ func helperTaskCommand(_ api.Status, task api.Task) string {
 		return "coop accept " + task.Payment.ID.Short()
 	case task.People == nil:
 		return "coop ledger statement NAME"
-	case task.Kind == string(desk.TaskHelp):
+	case task.Kind == string(people.TaskHelp):
 		return "coop status --on-behalf-of " + task.People[0].ID.Short()
 	}
 	return "coop helper list " + task.People[0].ID.Short()
@@ -196,10 +195,10 @@ func helperTaskCommand(_ api.Status, task api.Task) string {
 
 // HelperTasks says how the status prints the tasks of helpers.
 var HelperTasks = shared.TaskFormats{
-	desk.TaskHelp:            {Command: helperTaskCommand},
-	desk.TaskPrintStatements: {Command: helperTaskCommand},
-	desk.TaskCountersign:     {Command: helperTaskCommand},
-	desk.TaskRenewHelper:     {Command: helperTaskCommand},
-	desk.TaskConfirmChange:   {Command: helperTaskCommand},
-	desk.TaskDecideLink:      {Command: helperTaskCommand},
+	people.TaskHelp:            {Command: helperTaskCommand},
+	people.TaskPrintStatements: {Command: helperTaskCommand},
+	people.TaskCountersign:     {Command: helperTaskCommand},
+	people.TaskRenewHelper:     {Command: helperTaskCommand},
+	people.TaskConfirmChange:   {Command: helperTaskCommand},
+	people.TaskDecideLink:      {Command: helperTaskCommand},
 }

@@ -10,7 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/reason"
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -138,7 +138,7 @@ func inviteRevokeCmd(t *cli.Terminal) *cobra.Command {
 		Use: "remove CODE|KEY", Short: "Revoke an invitation", SuggestFor: []string{"take-back", "revoke"},
 		Long: `Revokes an invitation, given its code or its key from "coop invite list". People who have
 already joined with it are not affected.`,
-	}, func(cmd *wish.TakeBackInvite, in *cli.Inputs) { in.Required(&cmd.Invite) }, "invitation revoked")
+	}, func(cmd *people.TakeBackInvite, in *cli.Inputs) { in.Required(&cmd.Invite) }, "invitation revoked")
 }
 
 // inviteWords are the words on screen for invitations.

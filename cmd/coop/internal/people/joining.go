@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -19,7 +19,7 @@ func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "show", Short: "Show the membership agreement and the questions for guests",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID", Short: "Accept the membership agreement"},
-			func(cmd *wish.AcceptAgreement, in *cli.Inputs) { in.Required(&cmd.Agreement) }, "agreement accepted"),
+			func(cmd *people.AcceptAgreement, in *cli.Inputs) { in.Required(&cmd.Agreement) }, "agreement accepted"),
 	)
 	profile := &cobra.Command{Use: "profile", Short: "Share your skills and contact details"}
 	profile.AddCommand(
@@ -29,13 +29,13 @@ func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 		}, func(q *api.ProfilesRequest, in *cli.Inputs) { in.Words(&q.Search, 0) }),
 		profileEraseCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "forget NAME", Short: "Erase a former member's profile at their request"},
-			func(cmd *wish.ForgetProfile, in *cli.Inputs) { in.Required(&cmd.Who) }, "request saved"),
+			func(cmd *people.ForgetProfile, in *cli.Inputs) { in.Required(&cmd.Who) }, "request saved"),
 	)
 	root.AddCommand(agreement, profile)
 	cli.MustFind(root, "member").AddCommand(
 		memberApplyCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "endorse NAME", Short: "Support a guest's membership"},
-			func(cmd *wish.Endorse, in *cli.Inputs) { in.Required(&cmd.Who) }, "endorsement saved"),
+			func(cmd *people.Endorse, in *cli.Inputs) { in.Required(&cmd.Who) }, "endorsement saved"),
 	)
 }
 
@@ -66,7 +66,7 @@ func printAgreement(t *cli.Terminal, a *api.Agreement) {
 func memberApplyCmd(t *cli.Terminal) *cobra.Command {
 	return cli.SignCmd(t, &cobra.Command{
 		Use: "apply TEXT", Short: "Answer the questions for guests (- reads standard input)",
-	}, func(cmd *wish.AnswerQuestions, in *cli.Inputs) {
+	}, func(cmd *people.AnswerQuestions, in *cli.Inputs) {
 		in.Required(&cmd.Text)
 		in.OrStdin(&cmd.Text)
 	}, "answers saved")
@@ -76,12 +76,12 @@ func profileSetCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "edit", SuggestFor: []string{"set"}, Short: "Change your profile, which everyone in the co-op can read",
 		Example: `coop profile edit --skills "Bike repair, Spanish" --contact "Flat 3"`,
-	}, func(cmd *wish.SaveProfile, in *cli.Inputs) {
+	}, func(cmd *people.SaveProfile, in *cli.Inputs) {
 		cli.FlagOrNil(in, in.String, &cmd.Bio, "bio", "a few words about you")
 		cli.FlagOrNil(in, in.String, &cmd.Skills, "skills", "what you can help with")
 		cli.FlagOrNil(in, in.String, &cmd.Contact, "contact", "how people can reach you")
-	}, func(ctx context.Context, cmd wish.SaveProfile) error {
-		if cmd == (wish.SaveProfile{}) {
+	}, func(ctx context.Context, cmd people.SaveProfile) error {
+		if cmd == (people.SaveProfile{}) {
 			return cli.UsageError("give --bio, --skills or --contact")
 		}
 		return t.Sign(ctx, cmd, "profile saved")
@@ -108,7 +108,7 @@ func profileEraseCmd(t *cli.Terminal) *cobra.Command {
 					cli.UsageError("erasing is permanent, but backups and copies that people made may remain"),
 					"to erase your profile and answers, add --yes")
 			}
-			return t.Sign(c.Context(), wish.EraseProfile{}, "each computer erases them once this is confirmed")
+			return t.Sign(c.Context(), people.EraseProfile{}, "each computer erases them once this is confirmed")
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that you want to erase them")

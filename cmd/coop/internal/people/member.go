@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -174,7 +174,7 @@ func proposeMembers(t *cli.Terminal, ctx context.Context, people []string) error
 }
 
 func memberRenameCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.Rename
+	var cmd people.Rename
 	c := &cobra.Command{
 		Use: "rename NAME", Short: "Change your name", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Changes your name everywhere in the co-op. Your previous name stays visible in your
@@ -189,7 +189,7 @@ details, and anyone who types it is told your new name.`,
 }
 
 func memberLeaveCmd(t *cli.Terminal) *cobra.Command {
-	var cmd wish.Leave
+	var cmd people.Leave
 	c := &cobra.Command{
 		Use: "leave --yes CO-OP-NAME", Short: "Leave the co-op", Args: cli.Args(cobra.NoArgs),
 		Long: `Leaves the co-op. Settle your balance first, because you cannot make payments afterwards.

@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 )
 
@@ -61,10 +61,10 @@ one. If the name matches or resembles that of a current or former member, check 
 asking and add --yes.
 
 ` + joinRequestHelp,
-	}, func(cmd *wish.Admit, in *cli.Inputs) {
+	}, func(cmd *people.Admit, in *cli.Inputs) {
 		in.Required(&cmd.Who)
 		in.BoolVar(&cmd.Sure, "yes", false, "confirm that you know who this is, despite the name")
-	}, func(ctx context.Context, cmd wish.Admit) error { return admitMember(t, ctx, cmd) })
+	}, func(ctx context.Context, cmd people.Admit) error { return admitMember(t, ctx, cmd) })
 }
 
 const joinRequestHelp = `Select the request by name, by its ID from "coop member waiting", or by its verification
@@ -83,7 +83,7 @@ revoke the invitation too.
 }
 
 // admitMember approves a join request. If the user is not a membership admin, the node forwards the request instead.
-func admitMember(t *cli.Terminal, ctx context.Context, cmd wish.Admit) error {
+func admitMember(t *cli.Terminal, ctx context.Context, cmd people.Admit) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		m, err := c.Do(ctx, cmd)
 		if err != nil {

@@ -9,7 +9,8 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/messages"
 	"coop/ui/api"
 )
 
@@ -26,7 +27,7 @@ func messageCmd(t *cli.Terminal) *cobra.Command {
 		}),
 		messageReadCmd(t),
 		confirmedCmd(t, &cobra.Command{Use: "erase ID --yes", Short: "Erase a message that you wrote"},
-			func(cmd *wish.EraseMessage, in *cli.Inputs) { in.Required(&cmd.ID) }),
+			func(cmd *messages.EraseMessage, in *cli.Inputs) { in.Required(&cmd.ID) }),
 		cli.QueryCmd(t, api.MuteMessagesRoute, func(t *cli.Terminal, _ api.Nothing) {
 			t.Note("✓ muted on this device")
 		},
@@ -44,11 +45,11 @@ func messageSendCmd(t *cli.Terminal) *cobra.Command {
 		Use: "send PERSON TEXT", Short: "Send a private message (- reads standard input)",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		Example:           `coop message send Bo "Come to 14 Alder Row at six"`,
-	}, func(cmd *wish.SendMessage, in *cli.Inputs) {
+	}, func(cmd *messages.SendMessage, in *cli.Inputs) {
 		in.Required(&cmd.To, &cmd.Text)
 		in.OrStdin(&cmd.Text)
 		in.StringVar(&cmd.About, "about", "", "ID of a listing, a deal or a payment")
-	}, func(ctx context.Context, cmd wish.SendMessage) error {
+	}, func(ctx context.Context, cmd messages.SendMessage) error {
 		return t.SignAndDescribe(ctx, cmd, func(made api.CommandResult) string {
 			latest, _ := cli.CallRoute(t, ctx, api.MessagesRoute,
 				api.MessagesRequest{With: cmd.To, Page: api.Page{Limit: 1}})
@@ -111,7 +112,7 @@ func printMessages(t *cli.Terminal, out api.MessagesResponse) {
 }
 
 // confirmedCmd is like [cli.SignCmd] for a command that erases a private text, and so needs --yes.
-func confirmedCmd[W wish.Command](t *cli.Terminal, c *cobra.Command, bind func(*W, *cli.Inputs)) *cobra.Command {
+func confirmedCmd[W command.Command](t *cli.Terminal, c *cobra.Command, bind func(*W, *cli.Inputs)) *cobra.Command {
 	yes := c.Flags().Bool("yes", false, "confirm that you want to erase it")
 	return cli.Declare(t, c, bind, func(ctx context.Context, cmd W) error {
 		if !*yes {

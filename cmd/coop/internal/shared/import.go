@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
+	"coop/node/service/orders"
 	"coop/ui/api"
 )
 
@@ -76,7 +76,7 @@ func PrintCatalogueChanges(t *cli.Terminal, out api.StockedResponse) {
 			}
 		}
 		for _, a := range c.Removed {
-			t.Note("  - %s", cli.Line(desk.WithSize(a.Name, a.Measure)))
+			t.Note("  - %s", cli.Line(orders.WithSize(a.Name, a.Measure)))
 		}
 		for _, example := range c.Examples {
 			t.Note("  %s", cli.FormatMessage(example))

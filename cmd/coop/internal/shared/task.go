@@ -2,7 +2,7 @@ package shared
 
 import (
 	"coop/cmd/coop/internal/cli"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -16,4 +16,4 @@ type TaskFormat struct {
 }
 
 // TaskFormats holds the formats of one subject's tasks.
-type TaskFormats map[desk.TaskKind]TaskFormat
+type TaskFormats map[view.TaskKind]TaskFormat

@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -19,18 +19,18 @@ const costsPath = "/books/costs"
 var allowanceSubject = kit.Subject{
 	Name: "allowance",
 	Routes: []kit.Route{{Path: costsPath, Show: showCosts, Actions: kit.Actions{"approve": approveCosts,
-		"decline": kit.SignForm[wish.DeclineCost](kit.NoID)}}},
+		"decline": kit.SignForm[orders.DeclineCost](kit.NoID)}}},
 	Tab:   kit.ManageTab,
 	Parts: map[string]menu.Part{costsPath: menu.Orders},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.ManageTab, Path: costsPath, Label: f.Say("Costs and credit notes")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{
 			Tab: kit.ManageTab, Heading: f.Say("Costs and credit notes"), Action: f.Say("Review costs"),
 			Path: kit.FixedPath(costsPath),
 		}
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskApproveCost: style, desk.TaskReviewCosts: style}
+		return map[view.TaskKind]kit.TaskStyle{orders.TaskApproveCost: style, orders.TaskReviewCosts: style}
 	},
 }
 
@@ -48,10 +48,10 @@ type costRow struct {
 	Changed string // see changedInvoice
 }
 
-// changedInvoice returns the ID of the [desk.ChangedInvoice] of a cost, or "".
+// changedInvoice returns the ID of the [orders.ChangedInvoice] of a cost, or "".
 func changedInvoice(pr *api.Presenter, c api.Cost) string {
 	stored, _ := pr.State.Allowances.Costs.Get(c.ID)
-	if in, changed := desk.ChangedInvoice(pr.State, stored); changed {
+	if in, changed := orders.ChangedInvoice(pr.State, stored); changed {
 		return in.ID.String()
 	}
 	return ""
@@ -93,5 +93,5 @@ func approveCosts(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(wish.ApproveCosts{Costs: ids})
+	return v.Sign(orders.ApproveCosts{Costs: ids})
 }

@@ -6,18 +6,18 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/web/internal/webtest"
 )
 
 // refundBo has Ana, who is the buyer, refund Bo's purchases at the given prices. It returns the last purchase.
 func refundBo(ana, bo *nodetest.House, prices ...string) (booking string) {
 	for _, price := range prices {
-		ana.Does(wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Code: price, Name: "Olive oil", Price: price, Add: "5"}}})
+		ana.Does(orders.StockShelf{Unit: "euro", Items: []orders.ShelfItem{{Code: price, Name: "Olive oil", Price: price, Add: "5"}}})
 		nodetest.AwaitSame(ana, bo)
-		booking = bo.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: price, Quantity: "1"}}}).String()
+		booking = bo.Does(orders.TakeFromShelf{Items: []orders.TakenItem{{Code: price, Quantity: "1"}}}).String()
 		nodetest.AwaitSame(ana, bo)
-		ana.Does(wish.RefundBooking{Booking: booking})
+		ana.Does(orders.RefundBooking{Booking: booking})
 	}
 	nodetest.AwaitSame(ana, bo)
 	return booking

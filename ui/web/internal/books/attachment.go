@@ -6,8 +6,8 @@ import (
 
 	"coop/crdt/reason"
 	attached "coop/crdt/rules/attachment"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -23,14 +23,14 @@ func showAttachment(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := attachmentPage{Attachment: a}
 	if a.About != nil {
 		d.Back = "/records/" + a.About.String()
-		if to, none := desk.FindAttachable(pr.State, a.About.String()); none == nil {
+		if to, none := payments.FindAttachable(pr.State, a.About.String()); none == nil {
 			d.Back = attachablePath(to)
 		}
 	}
 	return kit.Page{Template: "attachment", Title: "Attachments", Data: d, Live: "files"}, err
 }
 
-func attachablePath(to desk.Item) string {
+func attachablePath(to view.Item) string {
 	if to.Kind == "meeting" {
 		return "/meetings/" + to.ID.String()
 	}
@@ -41,7 +41,7 @@ func attachablePath(to desk.Item) string {
 type attachPage struct{ Title, Back string }
 
 func showAttachForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	to, err := desk.FindAttachable(pr.State, r.PathValue("id"))
+	to, err := payments.FindAttachable(pr.State, r.PathValue("id"))
 	if err == nil {
 		err = pr.State.CheckAttach(pr.Me, to.ID)
 	}
@@ -50,11 +50,11 @@ func showAttachForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func attachFiles(v *kit.Request) (string, error) {
-	var to desk.Item
-	_, err := v.Do(wish.Attach{To: v.PathValue("id"), Attached: postedAttached(v)})
+	var to view.Item
+	_, err := v.Do(payments.Attach{To: v.PathValue("id"), Attached: postedAttached(v)})
 	if err == nil {
 		err = v.ReadView(func(pr *api.Presenter) (err error) {
-			to, err = desk.FindAttachable(pr.State, v.PathValue("id"))
+			to, err = payments.FindAttachable(pr.State, v.PathValue("id"))
 			return err
 		})
 	}

@@ -5,17 +5,17 @@ import (
 	"slices"
 
 	attached "coop/crdt/rules/attachment"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
 // postedAttached returns the description and the files of the posted form. A field that the form lacks is nil.
-func postedAttached(v *kit.Request) wish.Attached { return attachedIn(v.PostForm) }
+func postedAttached(v *kit.Request) payments.Attached { return attachedIn(v.PostForm) }
 
-func attachedIn(form url.Values) (w wish.Attached) {
+func attachedIn(form url.Values) (w payments.Attached) {
 	if form.Has("description") {
-		w = wish.Described(form.Get("description"))
+		w = payments.Described(form.Get("description"))
 	}
 	if form.Has(kit.AttachmentField) {
 		kept := slices.DeleteFunc(slices.Clone(form[kit.AttachmentField]), func(reference string) bool {

@@ -14,16 +14,17 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
 func attachmentPages(t *testing.T, ctx context.Context) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
-	id := ana.Does(wish.OpenProposal{Title: "Repair the roof"})
+	id := ana.Does(decide.OpenProposal{Title: "Repair the roof"})
 	_, attached := ana.Uploads(strings.Repeat("Roofing_quote_", 6), nodetest.PDF(34_000))
 	attached.Description = new("The quote from Miller & Sons")
-	ana.Does(wish.Attach{To: id.String(), Attached: attached})
+	ana.Does(payments.Attach{To: id.String(), Attached: attached})
 	papers, _ := ana.See().State.Attachments.Papers.Get(id)
 	a := webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
@@ -62,7 +63,7 @@ func TestAttachmentsAreShownSafely(t *testing.T) {
 	bo.PhotosMost = 1 // so that he has only the files that he asks for
 	bo.Reopen()
 	street.Meet(ana, bo)
-	id := ana.Does(wish.OpenProposal{Title: "Repair the roof"})
+	id := ana.Does(decide.OpenProposal{Title: "Repair the roof"})
 	bo.Votes(id, proposal.Yes)
 	a, b, form := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo), "/attach/"+id.String()
 
@@ -99,7 +100,7 @@ func TestAttachmentsAreShownSafely(t *testing.T) {
 	webtest.WantText(t, b.Read(resp, err, http.StatusNotFound), "no file 11")
 
 	webtest.CheckPageTexts(t, a, "/erase/"+link[1], "erasing it takes a vote", "Propose erasing it")
-	erasure := ana.Does(wish.OpenProposal{Title: "Tidy up", Effects: []string{"erase:" + link[1]}})
+	erasure := ana.Does(decide.OpenProposal{Title: "Tidy up", Effects: []string{"erase:" + link[1]}})
 	webtest.CheckPageTexts(t, a, "/decisions/"+erasure.String(), "or attachment", "is erased permanently")
 	ana.Votes(erasure, proposal.Yes)
 	bo.Votes(erasure, proposal.Yes)

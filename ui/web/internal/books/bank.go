@@ -14,8 +14,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/internal/alphabet"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -144,15 +145,15 @@ func showBank(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func declinePayout(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.DeclinePayout{Payout: v.Typed("payout")}, v.Say("Payout declined."), "")
+	return v.SignAndConfirm(banking.DeclinePayout{Payout: v.Typed("payout")}, v.Say("Payout declined."), "")
 }
 
 func showBankAccountForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	return kit.Page{Template: "bank-new", Title: "Add an account", Data: desk.Units(pr.State)}, nil
+	return kit.Page{Template: "bank-new", Title: "Add an account", Data: view.Units(pr.State)}, nil
 }
 
 func proposeBankAccount(v *kit.Request) (string, error) {
-	cmd := wish.ProposeBankAccount{Name: v.Typed("name"), Cash: v.Typed("kind") == "cash", Unit: v.Typed("unit"),
+	cmd := banking.ProposeBankAccount{Name: v.Typed("name"), Cash: v.Typed("kind") == "cash", Unit: v.Typed("unit"),
 		Currency: v.Typed("currency"), IBAN: v.Typed("iban"), BIC: v.Typed("bic"), Holder: v.Typed("holder"),
 		Number: v.Typed("number")}
 	cmd.Title = html.UnescapeString(string(v.Say("Account: {0}", template.HTML(html.EscapeString(cmd.Name)))))
@@ -204,18 +205,18 @@ func showBankAccount(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func confirmBankEntries(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.ConfirmBankEntries{Entries: v.PostForm["entry"]}, v.Say("Entries confirmed."), "")
+	return v.SignAndConfirm(banking.ConfirmBankEntries{Entries: v.PostForm["entry"]}, v.Say("Entries confirmed."), "")
 }
 
 func enterBankLine(v *kit.Request) (string, error) {
-	cmd := wish.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: postedOther(v),
+	cmd := banking.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: postedOther(v),
 		Day: v.Typed("day"), Out: v.Typed("direction") == "out", Opening: v.Typed("direction") == "opening",
 		EntryPurpose: postedPurpose(v)}
 	return v.SignAndConfirm(cmd, v.Say("Entry saved. It is booked once a second person confirms it."), "")
 }
 
 func stateBankBalance(v *kit.Request) (string, error) {
-	cmd := wish.StateBankBalance{Account: v.PathValue("id"), Balance: v.Typed("balance"), Day: v.Typed("on")}
+	cmd := banking.StateBankBalance{Account: v.PathValue("id"), Balance: v.Typed("balance"), Day: v.Typed("on")}
 	return v.SignAndConfirm(cmd, v.Say("Balance saved."), "")
 }
 
@@ -234,15 +235,15 @@ func showBankEntry(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 }
 
 func assignBankEntry(v *kit.Request) (string, error) {
-	cmd := wish.AssignBankEntry{Entry: v.PathValue("entry"), Other: postedOther(v), Part: v.Typed("portion"),
+	cmd := banking.AssignBankEntry{Entry: v.PathValue("entry"), Other: postedOther(v), Part: v.Typed("portion"),
 		EntryPurpose: postedPurpose(v)}
 	if rows := v.Typed("among"); rows != "" {
-		cmd.Among = &wish.BatchFile{Table: []byte(rows)}
+		cmd.Among = &payments.BatchFile{Table: []byte(rows)}
 	}
 	return v.SignAndConfirm(cmd, v.Say("Entry reassigned."), bankAccountPath(v.PathValue("id")))
 }
 
 func discardBankEntry(v *kit.Request) (string, error) {
-	cmd := wish.DiscardBankEntries{Entries: []string{v.PathValue("entry")}}
+	cmd := banking.DiscardBankEntries{Entries: []string{v.PathValue("entry")}}
 	return v.SignAndConfirm(cmd, v.Say("Entry discarded."), bankAccountPath(v.PathValue("id")))
 }

@@ -14,7 +14,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 )
@@ -22,7 +22,7 @@ import (
 func TestPagesAskForTheEncodingOnce(t *testing.T) {
 	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	ana.Does(wish.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
+	ana.Does(banking.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
 	account := webtest.PassOpen("Current", ana, others[0])
 	tab := webtest.OpenTab(t, webtest.Chromium(t), ana)
 	webtest.Run(t, tab.Ctx, webtest.PreferLanguage("en"))

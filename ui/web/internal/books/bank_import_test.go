@@ -14,8 +14,10 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/service/work"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 )
@@ -26,9 +28,9 @@ func statementImportPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
-	ana.Does(wish.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
+	ana.Does(banking.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
 	account := webtest.PassOpen("Current", ana, others[0])
-	ana.Does(wish.AddSupplier{Name: "Farm", Unit: "euro"})
+	ana.Does(orders.AddSupplier{Name: "Farm", Unit: "euro"})
 
 	upload := func(rows, awaited string) {
 		file := filepath.Join(t.TempDir(), "statement.csv")
@@ -57,7 +59,7 @@ func statementImportPages(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS("#waiting")))
 	webtest.WantText(t, a.Get(account), "Farm Ltd", "Hall in January")
 
-	ana.Does(wish.BookInvoice{Party: "Farm", Total: "70", Day: "2020-02-01"})
+	ana.Does(orders.BookInvoice{Party: "Farm", Total: "70", Day: "2020-02-01"})
 	upload("2020-02-02,Farm Ltd,Done,-70.00\n", ".statement-lines")
 	webtest.WantText(t, webtest.Evaluate[string](t, ctx, `document.documentElement.outerHTML`), "Matched entries", "175.00",
 		"no balance to check it against")
@@ -80,7 +82,7 @@ type importer struct {
 
 func newImporter(t *testing.T) importer {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	ana.Does(wish.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
+	ana.Does(banking.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
 	return importer{webtest.OpenAsMember(t, ana), t, ana, others[0], webtest.PassOpen("Current", ana, others[0])}
 }
 
@@ -95,7 +97,7 @@ func (p importer) send(do, rows string, status int, fields ...string) string {
 func (p importer) book(rows string, fields ...string) {
 	p.send("import", rows, http.StatusOK, fields...)
 	nodetest.AwaitSame(p.ana, p.bo)
-	p.bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(p.bo)})
+	p.bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(p.bo)})
 	nodetest.AwaitSame(p.ana, p.bo)
 }
 
@@ -140,10 +142,10 @@ func TestImportPageKeepsAConfirmedSplit(t *testing.T) {
 		}
 		return last
 	}
-	split := wish.EntryPurpose{Categories: &[]string{"loans=200", "interest"}}
-	id := p.ana.Does(wish.CorrectBookEntry{Entry: lastLine().Payment().String(), EntryPurpose: split})
+	split := banking.EntryPurpose{Categories: &[]string{"loans=200", "interest"}}
+	id := p.ana.Does(banking.CorrectBookEntry{Entry: lastLine().Payment().String(), EntryPurpose: split})
 	nodetest.AwaitSame(p.ana, p.bo)
-	p.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	p.bo.Does(banking.ReviewBookEntry{ID: id.String()})
 	nodetest.AwaitSame(p.ana, p.bo)
 
 	const next = "2020-02-10,Credit Union,-220.00,560.00\n"
@@ -161,9 +163,9 @@ func TestImportPageOffersAReversedEntry(t *testing.T) {
 	const rows = "2020-01-10,Cy,10.00,\n"
 	p.book(rows)
 	for k := range p.ana.See().State.Bank.Posted.All() {
-		id := p.ana.Does(wish.ReverseBookEntry{Entry: k.Payment().String()})
+		id := p.ana.Does(banking.ReverseBookEntry{Entry: k.Payment().String()})
 		nodetest.AwaitSame(p.ana, p.bo)
-		p.bo.Does(wish.ReviewBookEntry{ID: id.String()})
+		p.bo.Does(banking.ReviewBookEntry{ID: id.String()})
 	}
 	nodetest.AwaitSame(p.ana, p.bo)
 	webtest.WantText(t, p.send("preview", rows, http.StatusOK), "then reversed", "Import this entry again")
@@ -175,7 +177,7 @@ func TestEntryPageStatesWhichInvoicesArePaid(t *testing.T) {
 	p := newImporter(t)
 	var ids []string
 	for _, number := range []string{"R-1", "R-2", "R-3"} {
-		cmd := wish.BookInvoice{Party: "Elm", New: true, Unit: "euro", Issued: true, Total: "10", Number: &number, Day: "2020-01-01"}
+		cmd := orders.BookInvoice{Party: "Elm", New: true, Unit: "euro", Issued: true, Total: "10", Number: &number, Day: "2020-01-01"}
 		ids = append(ids, p.ana.Does(cmd).String())
 	}
 	const rows = "2020-01-10,Elm,20.00,20.00\n"
@@ -189,7 +191,7 @@ func TestEntryPageStatesWhichInvoicesArePaid(t *testing.T) {
 	}
 	nodetest.AwaitSame(p.ana, p.bo)
 	for c := range p.ana.See().State.Bank.OpenCorrections() {
-		p.bo.Does(wish.ReviewBookEntry{ID: c.ID.String()})
+		p.bo.Does(banking.ReviewBookEntry{ID: c.ID.String()})
 	}
 	nodetest.AwaitSame(p.ana, p.bo)
 	for i, want := range []string{"Unpaid", "Payment of", "Payment of"} {
@@ -202,13 +204,13 @@ func TestEntryPageStatesWhichInvoicesArePaid(t *testing.T) {
 func TestImportPageKeepsAConfirmedDivision(t *testing.T) {
 	t.Parallel()
 	p := newImporter(t)
-	p.ana.Does(wish.BookInvoice{Party: "Farm", New: true, Total: "30 euro", Number: new("R-140"), Day: "2020-01-02"})
-	p.ana.Does(wish.BookInvoice{Party: "Mill", New: true, Total: "18 euro", Number: new("M-207"), Day: "2020-01-02"})
+	p.ana.Does(orders.BookInvoice{Party: "Farm", New: true, Total: "30 euro", Number: new("R-140"), Day: "2020-01-02"})
+	p.ana.Does(orders.BookInvoice{Party: "Mill", New: true, Total: "18 euro", Number: new("M-207"), Day: "2020-01-02"})
 	batch := kit.PackFile([]byte("Date,Name,Reference,Amount\n2020-01-10,Batch,R-140 M-207,-48.00\n"))
 	page := p.PostExpecting("/books/bank/import", http.StatusOK, "do", "preview", "packed", batch)
 	webtest.WantText(t, page, "This division is correct")
 	p.book("", "packed", batch, "divided-1", "1")
-	if unpaid := desk.AllUnpaid(p.ana.See().State); len(unpaid) > 0 {
+	if unpaid := debts.AllUnpaid(p.ana.See().State); len(unpaid) > 0 {
 		t.Errorf("still unpaid: %v", unpaid)
 	}
 }
@@ -216,14 +218,14 @@ func TestImportPageKeepsAConfirmedDivision(t *testing.T) {
 func TestOneFieldAssignsAnEntry(t *testing.T) {
 	t.Parallel()
 	p := newImporter(t)
-	p.ana.Does(wish.SaveClient{Client: "Elm", New: true})
-	id := p.ana.Does(wish.BookInvoice{Party: "Farm", New: true, Total: "30 euro", Day: "2020-01-02"}).String()
+	p.ana.Does(work.SaveClient{Client: "Elm", New: true})
+	id := p.ana.Does(orders.BookInvoice{Party: "Farm", New: true, Total: "30 euro", Day: "2020-01-02"}).String()
 	p.send("import", "2020-01-10,X,-30.00,\n2020-01-11,Y,7.00,\n2020-01-12,Hotel Sierra,50.00,\n", http.StatusOK,
 		"category-1", "to:"+id, "category-2", "to:Bo", "category-3", "to:Ana")
 	entry := p.account + "/" + webtest.WaitingEntries(p.ana)[2]
 	sendBillingForm(t, p.User, entry, p.Get(entry), "assign", "category", "sales")
 	nodetest.AwaitSame(p.ana, p.bo)
-	p.bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(p.bo)})
+	p.bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(p.bo)})
 	nodetest.AwaitSame(p.ana, p.bo)
 
 	const sales = "/books/report/entries?year=2020&figure=income/category/sales"

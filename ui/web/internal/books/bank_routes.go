@@ -2,7 +2,8 @@ package books
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/banking"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -53,14 +54,16 @@ var bankSubject = kit.Subject{
 			{Menu: kit.ManageTab, Path: BankPath, Label: f.Say("Bank and cash")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		due := kit.TaskStyle{Tab: kit.ManageTab, Heading: f.Say("Transfers to make"), Action: f.Say("View details"),
 			Path: kit.FixedPath(BankPath + "#due")}
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskConfirmBank: {Tab: kit.ManageTab, Heading: f.Say("Bank and cash"), Action: f.Say("Check entries")},
-			desk.TaskAssignBank:  {Tab: kit.ManageTab, Heading: f.Say("Suspense"), Action: f.Say("Check entries")},
-			desk.TaskPayOut:      due,
-			desk.TaskPaySupplier: due,
+		return map[view.TaskKind]kit.TaskStyle{
+			banking.TaskConfirmBank: {
+				Tab: kit.ManageTab, Heading: f.Say("Bank and cash"), Action: f.Say("Check entries"),
+			},
+			banking.TaskAssignBank:  {Tab: kit.ManageTab, Heading: f.Say("Suspense"), Action: f.Say("Check entries")},
+			banking.TaskPayOut:      due,
+			banking.TaskPaySupplier: due,
 		}
 	},
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/reconcile"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/banking/reconcile"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -22,7 +22,7 @@ func bankPages(t *testing.T, ctx context.Context) {
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{"bank-new": "/books/bank/new"})
-	proposed := ana.Does(wish.ProposeBankAccount{Name: "Current account", IBAN: webtest.BankIBAN})
+	proposed := ana.Does(banking.ProposeBankAccount{Name: "Current account", IBAN: webtest.BankIBAN})
 	webtest.WantText(t, a.Get("/decisions/"+proposed.String()), "DE89 3704 0044 0532 0130 00")
 	account := webtest.PassOpen("Current account", ana, bo)
 
@@ -48,9 +48,9 @@ func bankPages(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, chromedp.WaitVisible(chromedp.CSS("#waiting")))
 
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)[:3]})
-	bo.Does(wish.RequestPayout{Amount: "30"})
-	bo.Does(wish.AssignBankEntry{Entry: webtest.WaitingEntries(bo)[0], Other: "treasury"})
+	bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)[:3]})
+	bo.Does(banking.RequestPayout{Amount: "30"})
+	bo.Does(banking.AssignBankEntry{Entry: webtest.WaitingEntries(bo)[0], Other: "treasury"})
 	nodetest.AwaitSame(ana, bo)
 	if page := webtest.MainText(a.Get("/top-up")); !strings.Contains(page, "You can withdraw up to €25.00") {
 		t.Errorf("Ana's top-up is missing:\n%s", page)
@@ -89,10 +89,10 @@ func bankForms(t *testing.T, covered map[string]bool) {
 
 func TestWaitingEntriesAreSortedByName(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Zoe", "Émile")
-	ana.Does(wish.ProposeBankAccount{Name: "Current account"})
+	ana.Does(banking.ProposeBankAccount{Name: "Current account"})
 	account := webtest.PassOpen("Current account", ana, others[0], others[1])
 	for who, amount := range map[string]string{"Zoe": "7.77", "Émile": "8.88"} {
-		ana.Does(wish.EnterBankLine{Account: "Current account", Amount: amount, Other: who, Day: "2024-03-10"})
+		ana.Does(banking.EnterBankLine{Account: "Current account", Amount: amount, Other: who, Day: "2024-03-10"})
 	}
 	page := webtest.MainText(webtest.OpenAsMember(t, ana).Get(account))
 	if before, _, found := strings.Cut(page, "7.77"); !found || !strings.Contains(before, "8.88") {

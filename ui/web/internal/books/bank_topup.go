@@ -4,8 +4,9 @@ import (
 	"html/template"
 
 	"coop/crdt/rules/ledger"
+	"coop/node/command"
 	bankfile "coop/node/format/statement"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -45,7 +46,7 @@ func showTopUp(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 			d.Payouts = append(d.Payouts, p)
 		}
 	}
-	if u, n, err := wish.ReadAmount(pr.State, r.Typed("amount"), d.Account.Unit); err == nil && r.Reviewing {
+	if u, n, err := command.ReadAmount(pr.State, r.Typed("amount"), d.Account.Unit); err == nil && r.Reviewing {
 		d.Review = ledger.FormatAmount(n, u)
 	}
 	if d.Code == "" {
@@ -55,8 +56,8 @@ func showTopUp(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return out, err
 }
 
-func postedPayout(v *kit.Request) wish.RequestPayout {
-	return wish.RequestPayout{Amount: v.Typed("amount"), Unit: v.Typed("unit")}
+func postedPayout(v *kit.Request) banking.RequestPayout {
+	return banking.RequestPayout{Amount: v.Typed("amount"), Unit: v.Typed("unit")}
 }
 
 func reviewPayout(v *kit.Request) (string, error) { return v.Review(postedPayout(v), nil) }

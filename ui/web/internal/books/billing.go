@@ -8,7 +8,8 @@ import (
 	"strconv"
 
 	"coop/crdt/rules/invoice"
-	"coop/node/wish"
+	"coop/node/service/billing"
+	"coop/node/service/work"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -27,7 +28,7 @@ func showBilling(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		d.Day, q.Day = day, day
 	}
 	d.InvoiceDraftsResponse, err = api.InvoiceDraftsRoute.Answer(pr, q)
-	for _, c := range pr.Clients() {
+	for _, c := range work.Clients(pr.View) {
 		if !c.Archived {
 			d.Clients = append(d.Clients, api.Who{ID: c.ID, Name: c.Name})
 		}
@@ -36,7 +37,7 @@ func showBilling(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 func issueInvoices(v *kit.Request) (string, error) {
-	cmd := wish.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
+	cmd := billing.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
 	if shown := v.Typed("shown-day"); shown != "" && shown != cmd.Day {
 		// Do fails too
 		all, _ := kit.Call(v, api.InvoiceDraftsRoute, api.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
@@ -58,7 +59,7 @@ type draftPage struct {
 	Rows  []api.InvoiceLine
 	Rates []rateOption
 	Chart []api.Category
-	Extra bool     // see [wish.IssueInvoice]
+	Extra bool     // see [billing.IssueInvoice]
 	Later []string // likewise
 
 	NextCredit string // the number that a credit note of today would get
@@ -69,8 +70,8 @@ type draftPage struct {
 }
 
 // draftQuery returns the draft that the address selects.
-func draftQuery(v *kit.Request) wish.IssueInvoice {
-	return wish.IssueInvoice{
+func draftQuery(v *kit.Request) billing.IssueInvoice {
+	return billing.IssueInvoice{
 		Client: v.PathValue("id"), Through: v.Query("through"), Extra: v.Query("extra") != "",
 		Later: v.URL.Query()["later"],
 	}
@@ -124,11 +125,11 @@ func showReview[W any](
 }
 
 // typedRows returns the rows of the form, up to the last one that is in use.
-func typedRows(v *kit.Request) (all []wish.InvoiceLine) {
+func typedRows(v *kit.Request) (all []billing.InvoiceLine) {
 	used := 0
 	for i := 0; v.PostForm.Has("text-" + strconv.Itoa(i)); i++ {
 		typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i)) }
-		l := wish.InvoiceLine{
+		l := billing.InvoiceLine{
 			Text: typed("text"), Quantity: cmp.Or(typed("quantity"), "0"), Price: typed("price"), Tax: typed("tax"),
 			From: typed("from"), Until: typed("until"),
 		}
@@ -142,7 +143,7 @@ func typedRows(v *kit.Request) (all []wish.InvoiceLine) {
 	return all[:used]
 }
 
-func typedDraft(v *kit.Request) wish.IssueInvoice {
+func typedDraft(v *kit.Request) billing.IssueInvoice {
 	cmd := draftQuery(v)
 	cmd.Seen, cmd.Lines, cmd.Replace, cmd.Note = v.Typed("seen"), typedRows(v), true, v.Typed("note")
 	cmd.Day, cmd.Due, cmd.From, cmd.Until = v.Typed("day"), v.Typed("due"), v.Typed("from"), v.Typed("until")
@@ -170,13 +171,13 @@ func showCreditForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 		d.Rates = append(d.Rates, newRateOption(r.Translator, t.Rate))
 	}
 	d.Day = r.Today()
-	series, _ := pr.CreditSeries(pr.Today(), "")
+	series, _ := billing.CreditSeries(pr.View, pr.Today(), "")
 	d.NextCredit, _, _ = pr.State.Invoices.NextNumber(series) // issuing says why there is none
 	return kit.Page{Template: "billing-credit", Title: "Correct invoice", Data: d, Style: billingStyle}, err
 }
 
-func typedCredit(v *kit.Request) wish.CreditInvoice {
-	return wish.CreditInvoice{
+func typedCredit(v *kit.Request) billing.CreditInvoice {
+	return billing.CreditInvoice{
 		Invoice: v.PathValue("id"), Amount: v.Typed("amount"), Tax: v.Typed("tax"), Note: v.Typed("note"),
 		Day: v.Typed("day"), Rebill: v.Typed("how") == "rebill", WriteOff: v.Typed("how") == "write-off",
 		Number: v.EditedText("number"),

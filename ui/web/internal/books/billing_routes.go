@@ -4,7 +4,8 @@ import (
 	"time"
 
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/billing"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -49,20 +50,20 @@ var billingSubject = kit.Subject{
 		"tax": {"tax", "rates"},
 	},
 	Parts: map[string]menu.Part{billingPath: menu.Clients},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskBillClients: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			billing.TaskBillClients: {
 				Tab: invoicesPath, Heading: f.Say("Bill clients"), Action: f.Say("Review drafts"),
 				Path: func(api.Task) string {
 					return billingPath + "?through=" + f.Time.AddDate(0, 0, -f.Time.Day()).Format(time.DateOnly)
 				},
 			},
-			desk.TaskOverdueInvoice: {
+			billing.TaskOverdueInvoice: {
 				Tab: invoicesPath, Heading: f.Say("Overdue invoices"), Action: f.Say("Print reminder"),
 				MorePath: invoicesPath,
 				Path:     func(t api.Task) string { return "/billing/reminder/" + t.About.ID.String() },
 			},
-			desk.TaskRenumberedInvoice: {
+			billing.TaskRenumberedInvoice: {
 				Tab: invoicesPath, Heading: f.Say("Invoices"), Action: f.Say("Show invoices"),
 				Path: kit.FixedPath(invoicesPath),
 			},

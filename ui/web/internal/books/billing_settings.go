@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/internal/alphabet"
-	"coop/node/wish"
+	"coop/node/service/billing"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -16,7 +16,7 @@ func showBillingSetup(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func saveBillingSetup(v *kit.Request) (string, error) {
-	cmd := wish.SetUpBilling{
+	cmd := billing.SetUpBilling{
 		Name: v.Edited("name"), Address: v.Edited("address"), TaxNumber: v.Edited("tax_number"),
 		Footer: v.Edited("footer"), Exemption: v.Edited("exemption"), Next: v.Edited("next"),
 		Paper: v.EditedText("paper"),
@@ -44,7 +44,7 @@ func showBillingTerms(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func saveBillingTerms(v *kit.Request) (string, error) {
-	cmd := wish.SetBillingTerms{
+	cmd := billing.SetBillingTerms{
 		Client: v.PathValue("id"), Service: v.Edited("service"), Tax: v.Edited("tax"), Exemption: v.Edited("exemption"),
 	}
 	if v.PostForm.Has("tax") {
@@ -54,7 +54,7 @@ func saveBillingTerms(v *kit.Request) (string, error) {
 }
 
 func setClientPrice(v *kit.Request) (string, error) {
-	cmd := wish.SetClientPrice{
+	cmd := billing.SetClientPrice{
 		Client: v.PathValue("id"), Text: v.Typed("text"), Amount: v.Typed("amount"), Per: v.Typed("per"),
 		From: v.Typed("from"), Tax: v.Typed("tax"), Who: v.PostForm["who"],
 	}
@@ -62,6 +62,6 @@ func setClientPrice(v *kit.Request) (string, error) {
 }
 
 func removeClientPrice(v *kit.Request) (string, error) {
-	return v.Sign(wish.SetClientPrice{Client: v.PathValue("id"), Text: v.Typed("text"), Remove: true,
+	return v.Sign(billing.SetClientPrice{Client: v.PathValue("id"), Text: v.Typed("text"), Remove: true,
 		From: cmp.Or(v.Typed("month"), "1970-01")}) // where a price without a start is stored
 }

@@ -9,8 +9,12 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/billing"
+	"coop/node/service/orders"
+	"coop/node/service/tax"
+	"coop/node/service/tellers"
+	"coop/node/service/work"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -27,14 +31,14 @@ func newBillingCoop(t *testing.T) billingCoop {
 	now := founded.Ana.Now()
 	c := billingCoop{founded.Ana, now.AddDate(0, -3, 1-now.Day())}
 	nodetest.Decide([]string{"members:Bo"}, c.House)
-	c.Does(wish.SetTax{Rates: []string{"19", "7"}, From: c.day(0)})
-	c.Does(wish.SetUpBilling{Address: new("12 Willow Street\n10115 Berlin"), TaxNumber: new("DE123456789"),
+	c.Does(tax.SetTax{Rates: []string{"19", "7"}, From: c.day(0)})
+	c.Does(billing.SetUpBilling{Address: new("12 Willow Street\n10115 Berlin"), TaxNumber: new("DE123456789"),
 		Next: new("W-0041"), Footer: new("Willow Street eG · Register no. 1234 · office@willow.example")})
-	c.Does(wish.SaveClient{Client: "Surgery", New: true, Rate: "28.50", BillingName: new("Park Road Surgery"),
+	c.Does(work.SaveClient{Client: "Surgery", New: true, Rate: "28.50", BillingName: new("Park Road Surgery"),
 		Address: new("4 Park Road\n10117 Berlin"), Reference: new("PO 7731")})
-	c.Does(wish.SetBillingTerms{Client: "Surgery", Service: new("Office cleaning")})
-	c.Does(wish.SaveClient{Client: "Bakery", New: true, Address: new("Markt 1\n10119 Berlin"), Language: new("de")})
-	c.Does(wish.SetClientPrice{Client: "Bakery", Text: "Lieferung", Amount: "6.50", Tax: "7"})
+	c.Does(billing.SetBillingTerms{Client: "Surgery", Service: new("Office cleaning")})
+	c.Does(work.SaveClient{Client: "Bakery", New: true, Address: new("Markt 1\n10119 Berlin"), Language: new("de")})
+	c.Does(billing.SetClientPrice{Client: "Bakery", Text: "Lieferung", Amount: "6.50", Tax: "7"})
 	c.work("3:00", 2)
 	c.work("3:20", 16)
 	return c
@@ -43,13 +47,13 @@ func newBillingCoop(t *testing.T) billingCoop {
 func (c billingCoop) day(n int) string { return c.month.AddDate(0, 0, n).Format(time.DateOnly) }
 
 func (c billingCoop) work(hours string, day int) {
-	c.Does(wish.AddHours{Hours: hours, Day: c.day(day), Who: "Bo", Client: "Surgery"})
+	c.Does(work.AddHours{Hours: hours, Day: c.day(day), Who: "Bo", Client: "Surgery"})
 }
 
 func billingPages(t *testing.T, ctx context.Context) {
 	c := newBillingCoop(t)
 	ana := webtest.OpenTab(t, ctx, c.House).User
-	id := c.Does(wish.IssueInvoice{Client: "Surgery", Day: c.day(32), Lines: []wish.InvoiceLine{
+	id := c.Does(billing.IssueInvoice{Client: "Surgery", Day: c.day(32), Lines: []billing.InvoiceLine{
 		{Text: "Flowers", Quantity: "2", Price: "12.50", Tax: "7"},
 	}}).String()
 	c.work("4:15", 40)
@@ -79,20 +83,20 @@ func billingForms(t *testing.T, covered map[string]bool) {
 	c.work("1", 20)
 	f.Send("/billing/draft/Surgery?waive=1", "waive")
 	house := taxedFoodCoop(t)
-	house.Does(wish.BookInvoice{Party: "Skips", New: true, Total: "10.70", Category: new("repairs")})
+	house.Does(orders.BookInvoice{Party: "Skips", New: true, Total: "10.70", Category: new("repairs")})
 	f.User = webtest.OpenAsMember(t, house)
 	f.Send("/invoices/tax?first=2020-01-01", "rate", "rate", "7%")
-	house.Does(wish.RecordTaxReturn{From: "2020-01-01", Until: house.See().Today().String()})
+	house.Does(tax.RecordTaxReturn{From: "2020-01-01", Until: house.See().Today().String()})
 	f.Send("/invoices/tax?first=2020-01-01", "move")
 }
 
 // taxedFoodCoop has sold rolls for 37.00, and has an invoice of 37.45 for them. Both include 7%.
 func taxedFoodCoop(t *testing.T) *nodetest.House {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	house.Does(wish.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
+	house.Does(tax.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
 	id := deliveredRolls(house)
-	house.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("37.45"), Tax: new("7")})
-	house.Does(wish.SettleOrder{Order: id})
+	house.Does(orders.EnterInvoice{Orders: []orders.InvoicedOrder{{Order: id}}, Total: new("37.45"), Tax: new("7")})
+	house.Does(orders.SettleOrder{Order: id})
 	return house
 }
 
@@ -118,7 +122,7 @@ func TestTaxOfOrdersIsOfferedOnce(t *testing.T) {
 func TestTaxPageOffersTheDeliverysRateForAnInvoiceWithoutOne(t *testing.T) {
 	const at = "/invoices/tax?first=2020-01-01"
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	house.Does(wish.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
+	house.Does(tax.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
 	id := deliveredRolls(house)
 	ana := webtest.OpenAsMember(t, house)
 	for _, page := range []string{"/invoice", "/review"} {
@@ -127,8 +131,8 @@ func TestTaxPageOffersTheDeliverysRateForAnInvoiceWithoutOne(t *testing.T) {
 			t.Errorf("%s starts with the tax %q, want the delivery's 7%%", page, form.Values.Get("tax"))
 		}
 	}
-	house.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("37.45")})
-	house.Does(wish.SettleOrder{Order: id})
+	house.Does(orders.EnterInvoice{Orders: []orders.InvoicedOrder{{Order: id}}, Total: new("37.45")})
+	house.Does(orders.SettleOrder{Order: id})
 	webtest.WantText(t, ana.Get(at), "1 entry is left out", "Purchases €37.45 · Sales €0.00", "Use 7%")
 	page := sendBillingForm(t, ana, at, ana.Get(at), "rate")
 	webtest.WantText(t, page, "Purchases at 7%on €35.00")
@@ -162,12 +166,12 @@ func TestBillingDraftGainsLinesAndIsEditedAgain(t *testing.T) {
 
 func TestInvoiceSheetAsksOnlyForWhatIsLeft(t *testing.T) {
 	c := newBillingCoop(t)
-	ana, lines := webtest.OpenAsMember(t, c.House), []wish.InvoiceLine{{Text: "Keys", Price: "30", Tax: "0"}}
-	at := "/invoices/" + c.Does(wish.IssueInvoice{Client: "Surgery", Extra: true, Lines: lines}).String()
+	ana, lines := webtest.OpenAsMember(t, c.House), []billing.InvoiceLine{{Text: "Keys", Price: "30", Tax: "0"}}
+	at := "/invoices/" + c.Does(billing.IssueInvoice{Client: "Surgery", Extra: true, Lines: lines}).String()
 	webtest.WantText(t, ana.Get(at), "Please pay €30.00")
-	c.Does(wish.CreditInvoice{Invoice: "W-0041", Amount: "10"})
+	c.Does(billing.CreditInvoice{Invoice: "W-0041", Amount: "10"})
 	webtest.WantText(t, ana.Get(at), "Already paid or credited: €10.00", "Please pay €20.00")
-	c.Does(wish.CreditInvoice{Invoice: "W-0041", Amount: "20"})
+	c.Does(billing.CreditInvoice{Invoice: "W-0041", Amount: "20"})
 	webtest.WantText(t, ana.Get(at), "Nothing is left to pay on this invoice.")
 	webtest.WantNoText(t, ana.Get(at), "Please pay")
 }
@@ -189,17 +193,17 @@ func TestBillingTellsOfARenumberedInvoice(t *testing.T) {
 	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
-	ana.Does(wish.SetUpBilling{Address: new("1 Mill Lane"), Next: new("R-1")})
+	ana.Does(billing.SetUpBilling{Address: new("1 Mill Lane"), Next: new("R-1")})
 	nodetest.Decide([]string{"office:Bo,treasurer"}, ana, bo, chi)
 	bill := func(h *nodetest.House, client string) {
-		h.Does(wish.SaveClient{Client: client, New: true, Rate: "30 euro"})
-		h.Does(wish.IssueInvoice{Client: client, Lines: []wish.InvoiceLine{{Quantity: "1:00"}}})
+		h.Does(work.SaveClient{Client: client, New: true, Rate: "30 euro"})
+		h.Does(billing.IssueInvoice{Client: client, Lines: []billing.InvoiceLine{{Quantity: "1:00"}}})
 	}
 	street.Part(ana)
 	bill(ana, "Elm")
-	made, err := bo.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}, Force: true})
+	made, err := bo.ForceChange(t.Context(), tellers.ReplaceTellers{Tellers: []string{"Bo"}, Force: true})
 	if err == nil {
-		_, err = chi.ForceChange(t.Context(), wish.SignForcedChange{File: made.File})
+		_, err = chi.ForceChange(t.Context(), tellers.SignForcedChange{File: made.File})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -230,7 +234,7 @@ func TestOpenSettingsKeepWhatWasSavedMeanwhile(t *testing.T) {
 
 func TestBillingShowsADateOutOfOrderBeforeItIssues(t *testing.T) {
 	c := newBillingCoop(t)
-	c.Does(wish.IssueInvoice{Client: "Surgery", Day: c.day(40)})
+	c.Does(billing.IssueInvoice{Client: "Surgery", Day: c.day(40)})
 	c.work("1", 20)
 	ana := webtest.OpenAsMember(t, c.House)
 	page := sendBillingForm(t, ana, "/billing", ana.Get("/billing"), "issue", "day", c.day(39))
@@ -245,12 +249,12 @@ func TestBillingShowsADateOutOfOrderBeforeItIssues(t *testing.T) {
 func TestTaxPageRemembersTheAmountThatItShowed(t *testing.T) {
 	const at, next = "/invoices/tax?first=2024-10-01&last=2024-12-31", "/invoices/tax?first=2025-01-01&last=2025-03-31"
 	house := webtest.NewTemplateCoop(t, "worker").Ana
-	house.Does(wish.SetTax{Rates: []string{"20"}, From: "2024-01-01"})
-	house.Does(wish.BookInvoice{Issued: true, Party: "Surgery", New: true, Total: "1200", Day: "2024-12-10",
+	house.Does(tax.SetTax{Rates: []string{"20"}, From: "2024-01-01"})
+	house.Does(orders.BookInvoice{Issued: true, Party: "Surgery", New: true, Total: "1200", Day: "2024-12-10",
 		Number: new("A-1"), Category: new("services"), Tax: new("20")})
 	ana := webtest.OpenAsMember(t, house)
 	shown := ana.Get(at)
-	house.Does(wish.BookInvoice{Party: "Skips", New: true, Total: "48", Day: "2024-12-20", Category: new("repairs"),
+	house.Does(orders.BookInvoice{Party: "Skips", New: true, Total: "48", Day: "2024-12-20", Category: new("repairs"),
 		Tax: new("20")})
 	webtest.WantText(t, sendBillingForm(t, ana, at, shown, "filed"), "€200.00 Recorded as filed", "A later change of −€8.00")
 	webtest.WantNoText(t, ana.Get(at), "Record as filed")
@@ -263,7 +267,7 @@ func TestTaxPageRemembersTheAmountThatItShowed(t *testing.T) {
 func TestLoanInstalmentIsSplitAsTheGuideSays(t *testing.T) {
 	c := newBillingCoop(t)
 	ana := webtest.OpenAsMember(t, c.House)
-	at := "/books/bank/" + desk.BankAccounts(c.See().State)[0].ID.String()
+	at := "/books/bank/" + accounts.BankAccounts(c.See().State)[0].ID.String()
 	for i, main := range []string{"", "loans", "interest", "rent"} {
 		page := sendBillingForm(t, ana, at, ana.Get(at), "enter", "direction", "out", "amount", "220", "day", c.day(i),
 			"category", main, "category-1", "loans", "part-1", "200", "category-2", "interest", "part-2", "20")

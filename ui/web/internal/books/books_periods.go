@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/service/books"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -33,7 +33,7 @@ func proposePeriods(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := wish.ProposePeriods{
+	cmd := books.ProposePeriods{
 		Title: v.Language.Say("Accounting periods"), First: v.Typed("first"), Months: months,
 	}
 	return v.Propose(cmd, "/books/periods")
@@ -65,11 +65,11 @@ func showPeriod(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 func closePeriod(v *kit.Request) (string, error) {
-	return v.Sign(wish.ClosePeriod{Period: v.PathValue("id"), Early: true})
+	return v.Sign(books.ClosePeriod{Period: v.PathValue("id"), Early: true})
 }
 
 func signPeriod(v *kit.Request) (string, error) {
-	cmd := wish.SignPeriod{Period: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note")}
+	cmd := books.SignPeriod{Period: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note")}
 	return v.SignAndConfirm(cmd, v.Say("You have signed the books."), "")
 }
 

@@ -2,7 +2,8 @@ package books
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/books"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -42,15 +43,15 @@ var booksSubject = kit.Subject{
 			{Menu: kit.PeopleMenu, Path: "/books/leavers", Label: f.Say("Former members")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskAudit:         {Tab: kit.ManageTab, Heading: f.Say("Audit"), Action: f.Say("Review the books")},
-			desk.TaskWitnessPeriod: {Tab: kit.ManageTab, Heading: f.Say("Periods"), Action: f.Say("Review the books")},
-			desk.TaskConfirmShares: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			books.TaskAudit:         {Tab: kit.ManageTab, Heading: f.Say("Audit"), Action: f.Say("Review the books")},
+			books.TaskWitnessPeriod: {Tab: kit.ManageTab, Heading: f.Say("Periods"), Action: f.Say("Review the books")},
+			books.TaskConfirmShares: {
 				Tab: "/money", Heading: f.Say("Shares"), Action: f.Say("Confirm change"),
 				Path: func(api.Task) string { return "/shares" },
 			},
-			desk.TaskLimit: {
+			books.TaskLimit: {
 				Tab: "/money", Heading: f.Say("Your balance"), Action: f.Say("View account"),
 				Path: func(t api.Task) string { return "/money/" + t.Amounts[0].Unit },
 			},

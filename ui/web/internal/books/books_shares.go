@@ -8,8 +8,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/books"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -65,7 +65,7 @@ func showShares(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // loadSharesReview describes a posted form that the rules have accepted on trial.
 func loadSharesReview(pr *api.Presenter, r *kit.Request, page sharesPage) (d sharesReview, err error) {
-	c, err := desk.FindShareClass(pr.State, r.Typed("class"))
+	c, err := books.FindShareClass(pr.State, r.Typed("class"))
 	if err != nil {
 		return d, err
 	}
@@ -84,15 +84,15 @@ func loadSharesReview(pr *api.Presenter, r *kit.Request, page sharesPage) (d sha
 	return d, err
 }
 
-func sharesCommand(v *kit.Request) (wish.Command, error) {
+func sharesCommand(v *kit.Request) (command.Command, error) {
 	class, count := v.Typed("class"), v.Typed("count")
 	switch v.Typed("action") {
 	case "buy":
-		return wish.BuyShares{Class: class, Count: count, Price: v.Typed("price")}, nil
+		return books.BuyShares{Class: class, Count: count, Price: v.Typed("price")}, nil
 	case "transfer":
-		return wish.TransferShares{Class: class, Count: count, Who: v.Typed("to")}, nil
+		return books.TransferShares{Class: class, Count: count, Who: v.Typed("to")}, nil
 	case "return":
-		return wish.ReturnShares{Class: class, Count: count, Gift: v.Typed("gift") != ""}, nil
+		return books.ReturnShares{Class: class, Count: count, Gift: v.Typed("gift") != ""}, nil
 	}
 	return nil, reason.New("request/field", "action")
 }
@@ -119,9 +119,11 @@ func recordShares(v *kit.Request) (string, error) {
 	if do == "withdraw" {
 		count = "0"
 	}
-	var cmd wish.Command = wish.ReturnShares{Holder: holder, Class: class, Count: count, Gift: v.Typed("gift") != ""}
+	var cmd command.Command = books.ReturnShares{
+		Holder: holder, Class: class, Count: count, Gift: v.Typed("gift") != "",
+	}
 	if to := v.Typed("to"); do == "transfer" || (do == "withdraw" && to != "") {
-		cmd = wish.TransferShares{Holder: holder, Class: class, Count: count, Who: to}
+		cmd = books.TransferShares{Holder: holder, Class: class, Count: count, Who: to}
 	}
 	return v.SignAndConfirm(cmd, v.Say("Recorded for the shareholder."), "")
 }

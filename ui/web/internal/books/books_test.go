@@ -12,8 +12,11 @@ import (
 	"coop/crdt/rules/period"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/books"
+	"coop/node/service/market"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -33,18 +36,18 @@ func passVote(c webtest.BooksCoop, effects ...string) {
 
 // buy has a member buy something from Ana in a deal.
 func buy(c webtest.BooksCoop, h *nodetest.House, amount string) {
-	offer := c.Do(c.Ana, wish.AddListing{Listing: webtest.ListingCalled("Bread for " + amount)})
-	deal := c.Do(h, wish.RequestDeal{Listing: offer, Amount: amount})
-	c.Do(c.Ana, wish.AcceptDeal{Deal: deal})
-	c.Do(h, wish.ReceiveDeal{Deal: deal})
+	offer := c.Do(c.Ana, market.AddListing{Listing: webtest.ListingCalled("Bread for " + amount)})
+	deal := c.Do(h, market.RequestDeal{Listing: offer, Amount: amount})
+	c.Do(c.Ana, market.AcceptDeal{Deal: deal})
+	c.Do(h, market.ReceiveDeal{Deal: deal})
 }
 
-// endPeriod states that the open period is over. Unlike [wish.ClosePeriod], it does so for one that has not begun.
+// endPeriod states that the open period is over. Unlike [books.ClosePeriod], it does so for one that has not begun.
 type endPeriod struct{}
 
-func (endPeriod) Records(a *wish.Author) ([]wish.Unsigned, error) {
+func (endPeriod) Records(a *command.Author) ([]command.Unsigned, error) {
 	body := period.EndBody{Period: a.State.Books.Closed() + 1}
-	return []wish.Unsigned{{Kind: period.KindEnd, Body: record.MarshalFields(body)}}, nil
+	return []command.Unsigned{{Kind: period.KindEnd, Body: record.MarshalFields(body)}}, nil
 }
 
 // closePeriod closes the open period, with Bo as the teller's witness.
@@ -57,17 +60,17 @@ func closePeriod(c webtest.BooksCoop) {
 // returns the dividend's ID.
 func playYear(c webtest.BooksCoop) (dividend string) {
 	passVote(c, "bylaw:period-first=219901")
-	c.Do(c.Bo, wish.BuyShares{Count: "5"})
-	c.Do(c.Bo, wish.ReturnShares{Count: "1"})
-	c.Do(c.Dee, wish.BuyShares{Count: "3"})
+	c.Do(c.Bo, books.BuyShares{Count: "5"})
+	c.Do(c.Bo, books.ReturnShares{Count: "1"})
+	c.Do(c.Dee, books.BuyShares{Count: "3"})
 	buy(c, c.Bo, "20 euro")
 	buy(c, c.Chi, "10 euro")
 	closePeriod(c)
-	c.Do(c.Bo, wish.SignPeriod{Period: "1"})
+	c.Do(c.Bo, books.SignPeriod{Period: "1"})
 	passVote(c, "dividend:20 euro,1,1,deals,50")
 	closePeriod(c)
-	c.Dee.Does(wish.Leave{Coop: "Willow Street"})
-	d, _ := c.Bo.Await("Dilnoza has left", func(v *desk.View) bool { return v.State.Books.Notices.Len() == 2 }).
+	c.Dee.Does(people.Leave{Coop: "Willow Street"})
+	d, _ := c.Bo.Await("Dilnoza has left", func(v *view.View) bool { return v.State.Books.Notices.Len() == 2 }).
 		State.Books.Dividends.Get(0)
 	return d.ID.String()
 }
@@ -152,8 +155,8 @@ func booksForms(t *testing.T, covered map[string]bool) {
 func shareholderForms(t *testing.T, covered map[string]bool) {
 	c := newPaperBank(t)
 	nodetest.Decide([]string{"capital:basic,2 euro", "office:Bo,treasurer"}, c.ana.House, c.bo.House)
-	c.ana.Does(wish.BuyShares{Count: "2"})
-	c.ana.Does(wish.TransferShares{Who: jose, Count: "2"})
+	c.ana.Does(books.BuyShares{Count: "2"})
+	c.ana.Does(books.TransferShares{Who: jose, Count: "2"})
 	f, holder := webtest.FormTrial{User: c.ana, T: t, Covered: covered, Unreviewed: true}, c.ana.Whom(jose)
 	f.Send("/shares", "transfer", "holder", holder, "count", "1", "to", c.ana.Whom(maeve))
 	f.Send("/shares", "withdraw")

@@ -9,8 +9,7 @@ import (
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/invoice"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/accounts"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -150,12 +149,12 @@ func showCategories(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func addCategory(v *kit.Request) (string, error) {
-	cmd := wish.AddCategory{Name: v.Typed("name"), Kind: v.Typed("kind"), Number: v.Typed("number")}
+	cmd := accounts.AddCategory{Name: v.Typed("name"), Kind: v.Typed("kind"), Number: v.Typed("number")}
 	return v.SignAndConfirm(cmd, v.Say("Category saved."), "")
 }
 
 func showCategory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	c, err := desk.FindCategory(pr.State, r.PathValue("id"))
+	c, err := accounts.FindCategory(pr.State, r.PathValue("id"))
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -166,7 +165,7 @@ func showCategory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // editCategory renames a category only if its name was edited, so that a standard one stays translated.
 func editCategory(v *kit.Request) (string, error) {
-	cmd := wish.EditCategory{
+	cmd := accounts.EditCategory{
 		Category: v.PathValue("id"), Name: v.Edited("name"), Number: v.Edited("number"),
 		Hidden: v.EditedCheckbox("hidden"),
 	}

@@ -6,15 +6,17 @@ import (
 	"strings"
 
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
 // postedPurpose reads the fields of the template "purpose-fields".
-func postedPurpose(v *kit.Request) wish.EntryPurpose {
-	return wish.EntryPurpose{
+func postedPurpose(v *kit.Request) banking.EntryPurpose {
+	return banking.EntryPurpose{
 		Categories: postedCategories(v), Shares: v.Typed("shares"), Returned: v.Typed("returned") != "",
 		Attached: postedAttached(v),
 	}
@@ -32,9 +34,9 @@ type bookEntriesPage struct {
 
 func showBookEntries(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	d := bookEntriesPage{
-		Search: r.Query("q"), Today: r.Today(), Chart: pr.Categories(), Units: desk.Units(pr.State),
+		Search: r.Query("q"), Today: r.Today(), Chart: pr.Categories(), Units: view.Units(pr.State),
 	}
-	if accounts := desk.BankAccounts(pr.State); len(accounts) > 0 {
+	if accounts := accounts.BankAccounts(pr.State); len(accounts) > 0 {
 		d.Unit = accounts[0].Unit
 	}
 	d.Funds = ownersOfKind(pr, ledger.OwnerFund)
@@ -44,7 +46,7 @@ func showBookEntries(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) 
 }
 
 func addBookEntry(v *kit.Request) (string, error) {
-	return v.SignAndOpen(entriesPath+"/", wish.AddBookEntry{
+	return v.SignAndOpen(entriesPath+"/", banking.AddBookEntry{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("from"), To: v.Typed("to"), Day: v.Typed("day"),
 		Fund: v.Typed("fund"), Attached: postedAttached(v),
 	})
@@ -81,32 +83,32 @@ func showBookEntry(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 }
 
 func correctBookEntry(v *kit.Request) (string, error) {
-	cmd := wish.CorrectBookEntry{Entry: v.PathValue("id"), Other: postedOther(v), EntryPurpose: postedPurpose(v)}
+	cmd := banking.CorrectBookEntry{Entry: v.PathValue("id"), Other: postedOther(v), EntryPurpose: postedPurpose(v)}
 	return signCorrection(v, cmd, "")
 }
 
 func reverseBookEntry(v *kit.Request) (string, error) {
-	return signCorrection(v, wish.ReverseBookEntry{Entry: v.PathValue("id"), Reason: v.Typed("reason")}, "")
+	return signCorrection(v, banking.ReverseBookEntry{Entry: v.PathValue("id"), Reason: v.Typed("reason")}, "")
 }
 
 func replaceOpening(v *kit.Request) (string, error) {
-	cmd := wish.EnterBankLine{
+	cmd := banking.EnterBankLine{
 		Account: v.Typed("account"), Amount: v.Typed("amount"), Out: v.Typed("overdrawn") != "", Day: v.Typed("day"),
 		Opening: true,
 	}
 	return signCorrection(v, cmd, bankAccountPath(cmd.Account))
 }
 
-func signCorrection(v *kit.Request, cmd wish.Command, next string) (string, error) {
+func signCorrection(v *kit.Request, cmd command.Command, next string) (string, error) {
 	return v.SignAndConfirm(cmd, v.Say("Correction saved. A second person must confirm it."), next)
 }
 
 func reviewBookEntry(v *kit.Request) (string, error) {
-	return v.Sign(wish.ReviewBookEntry{ID: v.Typed("id"), Discard: v.Typed("do") == "discard"})
+	return v.Sign(banking.ReviewBookEntry{ID: v.Typed("id"), Discard: v.Typed("do") == "discard"})
 }
 
 func answerEntryCorrection(v *kit.Request) (string, error) {
-	return v.Sign(wish.AnswerEntryCorrection{ID: v.Typed("id"), Object: v.Typed("do") == "object"})
+	return v.Sign(banking.AnswerEntryCorrection{ID: v.Typed("id"), Object: v.Typed("do") == "object"})
 }
 
 // entryCorrection is a correction on a [bookEntryPage].

@@ -5,22 +5,22 @@ import (
 
 	"coop/internal/lab/tier"
 	"coop/node/report"
-	"coop/node/wish"
+	"coop/node/service/banking"
 	"coop/ui/web/internal/webtest"
 )
 
 func TestDepreciationLowersTheEquityOfItsFund(t *testing.T) {
 	tier.Long(t)
 	c := newYearCoop(t)
-	c.Confirm(wish.EnterBankLine{Amount: "2000", Other: "treasury"})
+	c.Confirm(banking.EnterBankLine{Amount: "2000", Other: "treasury"})
 	passVote(c, "fund:Roof,1100 euro")
-	c.Confirm(wish.EnterBankLine{
-		Amount: "900", Out: true, Other: "Roof", EntryPurpose: wish.EntryPurpose{Categories: &[]string{"equipment"}},
+	c.Confirm(banking.EnterBankLine{
+		Amount: "900", Out: true, Other: "Roof", EntryPurpose: banking.EntryPurpose{Categories: &[]string{"equipment"}},
 	})
-	wear := c.Do(c.Ana, wish.AddBookEntry{Amount: "900", From: "equipment", To: "depreciation", Fund: "Roof"})
+	wear := c.Do(c.Ana, banking.AddBookEntry{Amount: "900", From: "equipment", To: "depreciation", Fund: "Roof"})
 	webtest.WantText(t, webtest.OpenAsMember(t, c.Ana).Get("/entries"), "Roof")
 	webtest.WantText(t, webtest.OpenAsMember(t, c.Chi).Get("/entries/"+wear), "Roof")
-	c.Do(c.Chi, wish.ReviewBookEntry{ID: wear})
+	c.Do(c.Chi, banking.ReviewBookEntry{ID: wear})
 	a, equity := &c.Ana.See().State.Acts, map[report.Class]int64{}
 	for _, p := range report.Build(a, "euro", report.ToDate(a)).Equity {
 		equity[p.Class] = p.Closing

@@ -2,7 +2,8 @@ package books
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/banking"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -47,13 +48,13 @@ var categorySubject = kit.Subject{
 			{Menu: kit.ManageTab, Path: categoriesPath, Label: f.Say("Categories")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{
 			Tab: kit.ManageTab, Heading: f.Say("Entries and corrections"), Action: f.Say("View details"),
 		}
 		debit := style
 		debit.Tab = kit.MoneyMenu
 		debit.Heading = f.Say("Your balance")
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskAnswerCorrection: debit, desk.TaskConfirmEntry: style}
+		return map[view.TaskKind]kit.TaskStyle{banking.TaskAnswerCorrection: debit, banking.TaskConfirmEntry: style}
 	},
 }

@@ -5,26 +5,27 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
 // bookedMistakes books an opening balance, rent, and a top-up for Cy. It returns the account's path, and the
 // IDs of those entries.
 func bookedMistakes(ana, bo, cy *nodetest.House) (account, opening, rent, topUp string) {
-	ana.Does(wish.ProposeBankAccount{Name: "Current"})
+	ana.Does(banking.ProposeBankAccount{Name: "Current"})
 	nodetest.AwaitSame(ana, bo, cy)
 	account = webtest.PassOpen("Current", ana, bo)
-	ana.Does(wish.EnterBankLine{Amount: "5000", Opening: true, Day: "2020-01-01"})
-	ana.Does(wish.EnterBankLine{Amount: "340", Out: true, Day: "2020-01-02", EntryPurpose: wish.EntryPurpose{
-		Categories: &[]string{"Rent", "utilities=40"}, Attached: wish.Described("Hall <b>January</b>"),
+	ana.Does(banking.EnterBankLine{Amount: "5000", Opening: true, Day: "2020-01-01"})
+	ana.Does(banking.EnterBankLine{Amount: "340", Out: true, Day: "2020-01-02", EntryPurpose: banking.EntryPurpose{
+		Categories: &[]string{"Rent", "utilities=40"}, Attached: payments.Described("Hall <b>January</b>"),
 	}})
-	ana.Does(wish.EnterBankLine{Amount: "50", Other: "Cy", Day: "2020-01-03"})
+	ana.Does(banking.EnterBankLine{Amount: "50", Other: "Cy", Day: "2020-01-03"})
 	nodetest.AwaitSame(ana, bo, cy)
-	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
+	bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
 	nodetest.AwaitSame(ana, bo, cy)
-	ids := nodetest.Ask(ana, func(v *desk.View) (ids []string) {
+	ids := nodetest.Ask(ana, func(v *view.View) (ids []string) {
 		for k := range v.State.Bank.Posted.All() {
 			ids = append(ids, k.Payment().String())
 		}
@@ -37,10 +38,10 @@ func entryPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
 	account, _, rent, topUp := bookedMistakes(ana, bo, others[1])
-	ana.Does(wish.AddBookEntry{Amount: "120", From: "equipment", To: "depreciation", Attached: wish.Described("Fridge")})
-	id := ana.Does(wish.CorrectBookEntry{Entry: topUp, Other: "treasury"})
+	ana.Does(banking.AddBookEntry{Amount: "120", From: "equipment", To: "depreciation", Attached: payments.Described("Fridge")})
+	id := ana.Does(banking.CorrectBookEntry{Entry: topUp, Other: "treasury"})
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.ReviewBookEntry{ID: id.String()})
+	bo.Does(banking.ReviewBookEntry{ID: id.String()})
 	nodetest.AwaitSame(ana, bo)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{

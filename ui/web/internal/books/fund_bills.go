@@ -9,8 +9,9 @@ import (
 	"coop/crdt/rules/fund"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -81,7 +82,7 @@ func showBatchForm(file, title string) func(*api.Presenter, *kit.Request) (kit.P
 		}
 		funds, err := api.FundsRoute.Answer(pr, api.Nothing{})
 		d := batchForm{
-			Unit: shared.LikeliestCurrency(desk.Units(pr.State)), People: shared.TradingPeople(pr, true),
+			Unit: shared.LikeliestCurrency(view.Units(pr.State)), People: shared.TradingPeople(pr, true),
 			Funds: funds.Funds, Today: r.Today(), Categories: pr.Categories(),
 		}
 		d.Payers = slices.Concat(d.People, ownersOfKind(pr, ledger.OwnerSupplier, ledger.OwnerSuspense))
@@ -97,10 +98,10 @@ func showBatchForm(file, title string) func(*api.Presenter, *kit.Request) (kit.P
 func loadBatchReview(pr *api.Presenter, r *kit.Request) (d batchReview, err error) {
 	cmd, err := batchCommand(r)
 	switch cmd := cmd.(type) {
-	case wish.SendBill:
+	case payments.SendBill:
 		d.Bill = new(api.Bill)
 		*d.Bill, err = api.BillPreviewRoute.Answer(pr, cmd)
-	case wish.ProposeJournal:
+	case payments.ProposeJournal:
 		d.Entry = new(api.JournalEntry)
 		*d.Entry, err = api.JournalPreviewRoute.Answer(pr, cmd)
 	}
@@ -119,11 +120,11 @@ func carriedFields(form url.Values) (all []kit.Field) {
 }
 
 // postedLegs returns the legs that are not blank, and the number of the last such row.
-func postedLegs(v *kit.Request) (legs []wish.JournalLeg, rows int) {
+func postedLegs(v *kit.Request) (legs []payments.JournalLeg, rows int) {
 	for i := 1; i <= fund.MaxLegs; i++ {
 		n := strconv.Itoa(i)
-		leg := wish.JournalLeg{From: v.Typed("from-" + n), To: v.Typed("to-" + n), Amount: v.Typed("amount-" + n)}
-		if leg != (wish.JournalLeg{}) {
+		leg := payments.JournalLeg{From: v.Typed("from-" + n), To: v.Typed("to-" + n), Amount: v.Typed("amount-" + n)}
+		if leg != (payments.JournalLeg{}) {
 			legs, rows = append(legs, leg), i
 		}
 	}
@@ -131,8 +132,8 @@ func postedLegs(v *kit.Request) (legs []wish.JournalLeg, rows int) {
 }
 
 // batchCommand reads a posted [batchForm]. It moves an uploaded file into the form's fields.
-func batchCommand(v *kit.Request) (wish.Command, error) {
-	file := wish.BatchFile{Again: v.Typed("again") != ""}
+func batchCommand(v *kit.Request) (command.Command, error) {
+	file := payments.BatchFile{Again: v.Typed("again") != ""}
 	if v.URL.Path == "/bills/import" {
 		var err error
 		if file.Table, file.Layout, err = shared.CarryTable(v); err != nil {
@@ -141,14 +142,14 @@ func batchCommand(v *kit.Request) (wish.Command, error) {
 	}
 	if v.Typed("kind") == "journal" {
 		legs, _ := postedLegs(v)
-		return wish.ProposeJournal{Note: v.Typed("note"), Unit: v.Typed("unit"), Legs: legs, BatchFile: file}, nil
+		return payments.ProposeJournal{Note: v.Typed("note"), Unit: v.Typed("unit"), Legs: legs, BatchFile: file}, nil
 	}
-	cmd := wish.SendBill{
+	cmd := payments.SendBill{
 		Note: v.Typed("note"), Unit: v.Typed("unit"), To: v.Typed("to"), Amount: v.Typed("amount"), BatchFile: file,
 		Everyone: v.Typed("amount") != "", Day: v.Typed("day"), Category: v.Typed("category"),
 	}
 	for _, f := range v.FilledFields("owes-") {
-		cmd.Lines = append(cmd.Lines, wish.BillLine{Who: f.Name, Amount: f.Value})
+		cmd.Lines = append(cmd.Lines, payments.BillLine{Who: f.Name, Amount: f.Value})
 	}
 	return cmd, nil
 }
@@ -161,7 +162,7 @@ func sendBatch(v *kit.Request) (string, error) {
 		return "", err
 	}
 	made, err := v.Do(cmd)
-	if _, isBill := cmd.(wish.SendBill); isBill {
+	if _, isBill := cmd.(payments.SendBill); isBill {
 		return "/bills/" + made.ID.String(), err
 	}
 	return "/bills/journal/" + made.ID.String(), err

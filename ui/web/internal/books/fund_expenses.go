@@ -5,8 +5,8 @@ import (
 
 	"coop/crdt/rules/fund"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -43,7 +43,7 @@ type expenseForm struct {
 
 func showExpenseForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := expenseForm{
-		Unit: shared.LikeliestCurrency(desk.Units(pr.State)), Fund: r.Query("fund"),
+		Unit: shared.LikeliestCurrency(view.Units(pr.State)), Fund: r.Query("fund"),
 		Photos: shared.PhotosForForm(pr, r, nil), MaxPhotos: fund.MaxReceipts, Today: r.Today(),
 		Categories: pr.Categories(),
 		Payees:     append(shared.TradingPeople(pr, false), ownersOfKind(pr, ledger.OwnerSupplier)...),
@@ -58,7 +58,7 @@ func showExpenseForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 }
 
 func claimExpense(v *kit.Request) (string, error) {
-	cmd := wish.ClaimExpense{
+	cmd := payments.ClaimExpense{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), Note: v.Typed("note"), Fund: v.Typed("fund"),
 		Payee: v.Typed("payee"), Day: v.Typed("day"), Attached: postedAttached(v),
 	}

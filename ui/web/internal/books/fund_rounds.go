@@ -1,7 +1,7 @@
 package books
 
 import (
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -17,9 +17,10 @@ func showBudgetRound(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func pledgeInRound(v *kit.Request) (string, error) {
-	cmd := wish.PledgeInRound{Round: v.PathValue("id")}
+	cmd := payments.PledgeInRound{Round: v.PathValue("id")}
 	for _, project := range v.PostForm["project"] {
-		cmd.Pledges = append(cmd.Pledges, wish.ProjectPledge{Project: project, Amount: v.Typed("pledge-" + project)})
+		cmd.Pledges = append(cmd.Pledges,
+			payments.ProjectPledge{Project: project, Amount: v.Typed("pledge-" + project)})
 	}
 	return v.SignAndConfirm(cmd, v.Say("Your pledges have been saved."), "")
 }

@@ -2,8 +2,8 @@ package books
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -14,24 +14,28 @@ var fundSubject = kit.Subject{
 		{Path: "/expenses", Show: showExpenseClaims},
 		{Path: "/expenses/new", Show: showExpenseForm, Actions: kit.Actions{"claim": claimExpense}},
 		{Path: "/expenses/{id}", Show: showExpenseClaim, Actions: kit.Actions{
-			"approve":  kit.SignForm[wish.ApproveExpense]("expense"),
-			"refuse":   kit.SignForm[wish.RefuseExpense]("expense"),
-			"withdraw": kit.SignForm[wish.CancelExpense]("expense"),
+			"approve":  kit.SignForm[payments.ApproveExpense]("expense"),
+			"refuse":   kit.SignForm[payments.RefuseExpense]("expense"),
+			"withdraw": kit.SignForm[payments.CancelExpense]("expense"),
 		}},
 		{Path: "/books/funds", Show: showFunds},
 		{Path: "/books/funds/{id}", Show: showFund},
 		{Path: "/rounds", Show: showBudgetRounds},
 		{Path: "/rounds/{id}", Show: showBudgetRound, Actions: kit.Actions{
-			"pledge": pledgeInRound, "propose": kit.SignForm[wish.ProposeProject]("round"),
+			"pledge": pledgeInRound, "propose": kit.SignForm[payments.ProposeProject]("round"),
 		}},
 		{Path: "/bills", Show: showBills},
 		{Path: "/bills/new", Show: showBatchForm("bill-new", "New bill"), Actions: batchActions},
 		{Path: "/bills/import", Show: showBatchForm("bill-import", "Import payments"), Actions: batchActions},
-		{Path: "/bills/{id}", Show: showBill, Actions: kit.Actions{"cancel": kit.SignForm[wish.CancelBill]("bill")}},
+		{
+			Path: "/bills/{id}", Show: showBill, Actions: kit.Actions{
+				"cancel": kit.SignForm[payments.CancelBill]("bill"),
+			},
+		},
 		{Path: "/bills/journal/new", Show: showBatchForm("journal-new", "New combined payment"), Actions: batchActions},
 		{Path: "/bills/journal/{id}", Show: showJournalEntry, Actions: kit.Actions{
-			"accept":  kit.SignForm[wish.AcceptJournal]("journal"),
-			"decline": kit.SignForm[wish.DeclineJournal]("journal"),
+			"accept":  kit.SignForm[payments.AcceptJournal]("journal"),
+			"decline": kit.SignForm[payments.DeclineJournal]("journal"),
 		}},
 	},
 	Tab:       kit.MoneyMenu,
@@ -59,15 +63,15 @@ var fundSubject = kit.Subject{
 			{Menu: kit.ManageTab, Path: "/books/funds", Label: f.Say("Funds")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		review := f.Say("Review claim")
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskApproveExpense: {Tab: "/money", Heading: f.Say("Expense claims"), Action: review},
-			desk.TaskRefusedExpense: {Tab: "/money", Heading: f.Say("Your expense claims"), Action: review},
-			desk.TaskAcceptJournal: {
+		return map[view.TaskKind]kit.TaskStyle{
+			payments.TaskApproveExpense: {Tab: "/money", Heading: f.Say("Expense claims"), Action: review},
+			payments.TaskRefusedExpense: {Tab: "/money", Heading: f.Say("Your expense claims"), Action: review},
+			payments.TaskAcceptJournal: {
 				Tab: "/money", Heading: f.Say("Combined payments"), Action: f.Say("Review payment"),
 			},
-			desk.TaskPledge: {Tab: "/decisions", Heading: f.Say("Budget rounds"), Action: f.Say("View projects")},
+			payments.TaskPledge: {Tab: "/decisions", Heading: f.Say("Budget rounds"), Action: f.Say("View projects")},
 		}
 	},
 }

@@ -12,8 +12,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -30,22 +31,22 @@ func newFundCoop(t *testing.T) fundCoop {
 		nodetest.Decide([]string{effect}, c.ana, c.bo, c.chi)
 		c.sync()
 	}
-	opened := c.ana.Await("a round", func(v *desk.View) bool { return v.State.Funds.Rounds.Len() == 1 })
+	opened := c.ana.Await("a round", func(v *view.View) bool { return v.State.Funds.Rounds.Len() == 1 })
 	c.round = slices.Collect(opened.State.Funds.OpenRounds())[0].ID.String()
-	c.bench = c.do(ana, wish.ProposeProject{Round: "Spring", Title: "Bench", Target: "60", Note: "For the entrance"})
-	c.do(c.chi, wish.ProposeProject{Round: "Spring", Title: "Rain barrel", Target: "90"})
-	c.do(ana, wish.PledgeInRound{Round: "Spring", Pledges: []wish.ProjectPledge{{Project: "Bench", Amount: "35"}}})
+	c.bench = c.do(ana, payments.ProposeProject{Round: "Spring", Title: "Bench", Target: "60", Note: "For the entrance"})
+	c.do(c.chi, payments.ProposeProject{Round: "Spring", Title: "Rain barrel", Target: "90"})
+	c.do(ana, payments.PledgeInRound{Round: "Spring", Pledges: []payments.ProjectPledge{{Project: "Bench", Amount: "35"}}})
 	receipt, err := ana.AddPhoto(nodetest.Picture(color.Gray{Y: 200}))
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.claim = c.do(ana, wish.ClaimExpense{
+	c.claim = c.do(ana, payments.ClaimExpense{
 		Amount: "12.50", Note: "Tomato seeds", Fund: "Garden", Receipts: []string{receipt.String()},
 	})
 	c.bo.AwaitPhotos(true, receipt.Small, receipt.Large)
-	c.do(c.chi, wish.ApproveExpense{Expense: c.claim, Note: "Receipt seen"})
-	c.bill = c.do(ana, wish.SendBill{Note: "Summer party", Amount: "5 euro", Everyone: true, To: "treasury"})
-	c.entry = c.do(ana, wish.ProposeJournal{Note: "Market stall", Unit: "euro", Legs: []wish.JournalLeg{
+	c.do(c.chi, payments.ApproveExpense{Expense: c.claim, Note: "Receipt seen"})
+	c.bill = c.do(ana, payments.SendBill{Note: "Summer party", Amount: "5 euro", Everyone: true, To: "treasury"})
+	c.entry = c.do(ana, payments.ProposeJournal{Note: "Market stall", Unit: "euro", Legs: []payments.JournalLeg{
 		{From: "Ana", To: "Bo", Amount: "8"}, {From: "Bo", To: "Chiara", Amount: "3"},
 	}})
 	return c
@@ -53,7 +54,7 @@ func newFundCoop(t *testing.T) fundCoop {
 
 func (c fundCoop) sync() { nodetest.AwaitSame(c.ana, c.bo, c.chi) }
 
-func (c fundCoop) do(h *nodetest.House, cmd wish.Command) string {
+func (c fundCoop) do(h *nodetest.House, cmd command.Command) string {
 	c.sync()
 	id := h.Does(cmd)
 	c.sync()

@@ -10,7 +10,9 @@ import (
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -86,20 +88,20 @@ func newInvoice(r *kit.Request, unit string) api.Invoice {
 }
 
 func showNewInvoice(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	d := invoiceForm{Before: newInvoice(r, shared.LikeliestCurrency(desk.Units(pr.State)))}
+	d := invoiceForm{Before: newInvoice(r, shared.LikeliestCurrency(view.Units(pr.State)))}
 	d.Before.Issued, d.Before.Fund = r.URL.Path == issuedInvoicePath, &api.Who{ID: pr.State.People.Coop}
 	err := d.fill(pr, r)
 	return kit.Page{Template: "invoice-edit", Title: "Invoice", Data: d, Style: invoiceStyle}, err
 }
 
 func showOrderInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	o, err := desk.FindOrder(pr.State, r.PathValue("id"))
+	o, err := orders.FindOrder(pr.State, r.PathValue("id"))
 	if err != nil {
 		return out, err
 	}
 	d := invoiceForm{Summary: new(pr.InvoiceSummary(o.ID)), Before: newInvoice(r, o.Unit)}
 	d.Before.Supplier.ID, d.Before.Orders = o.Supplier, []api.InvoicePart{{Order: o.ID}}
-	d.Rates = desk.DeliveryRates(pr.State, o)
+	d.Rates = orders.DeliveryRates(pr.State, o)
 	all, err := api.InvoicesRoute.Whole(pr, api.InvoicesRequest{Order: o.ID.String()})
 	d.Invoices = all.Invoices
 	if err == nil && d.Summary.MayEnter {
@@ -116,7 +118,7 @@ func showInvoiceCorrection(pr *api.Presenter, r *kit.Request) (out kit.Page, err
 	}
 	switch stored, _ := pr.State.Invoices.Invoices.Get(in.ID); {
 	case stored.Withdrawn:
-		return out, cmp.Or(desk.HeldWithdrawal(pr.State, stored), reason.New("invoice/withdrawn"))
+		return out, cmp.Or(debts.HeldWithdrawal(pr.State, stored), reason.New("invoice/withdrawn"))
 	case in.Billed != "":
 		return out, reason.New("billing/final")
 	case !in.MayChange:
@@ -163,7 +165,7 @@ func (f *invoiceForm) fillParty(pr *api.Presenter, r *kit.Request) error {
 	f.Parties, f.Funds, f.Categories = ownersOfKind(pr, ledger.OwnerSupplier), funds.Funds, pr.Categories()
 	f.HasTax, f.MayBuy = len(taxRateOptions(r.Translator, f.Categories)) > 0, pr.State.People.MayBuy(pr.Me)
 	for _, id := range r.PostForm[offeredField] {
-		if o, err := desk.FindOrder(pr.State, id); err == nil && len(f.Orders) < invoice.MaxOrders {
+		if o, err := orders.FindOrder(pr.State, id); err == nil && len(f.Orders) < invoice.MaxOrders {
 			f.offer(pr, o, false)
 		}
 	}
@@ -172,7 +174,7 @@ func (f *invoiceForm) fillParty(pr *api.Presenter, r *kit.Request) error {
 
 func (f *invoiceForm) offer(pr *api.Presenter, o order.Order, covered bool) {
 	unit, _ := pr.State.People.Unit(o.Unit)
-	estimate := ledger.FormatAmount(desk.EstimateOf(pr.State, o), unit)
+	estimate := ledger.FormatAmount(orders.EstimateOf(pr.State, o), unit)
 	f.Orders = append(f.Orders, invoiceOrderChoice{o, time.UnixMilli(o.Time), estimate, covered})
 	f.Shared = f.Shared || !o.Status.Final()
 }

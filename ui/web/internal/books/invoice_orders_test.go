@@ -7,8 +7,9 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/billing"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -17,16 +18,16 @@ import (
 func settledRolls(t *testing.T) (house *nodetest.House, order string) {
 	house = nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	order = deliveredRolls(house)
-	house.Does(wish.SettleOrder{Order: order})
+	house.Does(orders.SettleOrder{Order: order})
 	return house, order
 }
 
 // withdrawOverdueSale leaves an overdue invoice of 1200 whose withdrawal waits, and returns its ID.
 func withdrawOverdueSale(house *nodetest.House) string {
-	id := house.Does(wish.BookInvoice{
+	id := house.Does(orders.BookInvoice{
 		Party: "Elm School", New: true, Issued: true, Total: "1200", Number: new("A-4"), Day: "2020-01-05",
 	}).String()
-	house.Does(wish.WithdrawInvoice{Invoice: id})
+	house.Does(orders.WithdrawInvoice{Invoice: id})
 	return id
 }
 
@@ -36,7 +37,7 @@ func invoiceQuestionPages(t *testing.T, ctx context.Context) {
 	webtest.CheckPages(t, ctx, ana, map[string]string{
 		"invoice-question": "/invoices/new with do=book&name=Mill+Farm&total=39",
 	})
-	house.Does(wish.BookInvoice{Party: "Mill Farm", Total: "39", Number: new("R-17")})
+	house.Does(orders.BookInvoice{Party: "Mill Farm", Total: "39", Number: new("R-17")})
 	id := withdrawOverdueSale(house)
 	webtest.CheckPages(t, ctx, ana, map[string]string{
 		"invoice-waiting": "/invoices/" + id, "invoices-overdue": "/invoices",
@@ -69,21 +70,21 @@ func TestWithdrawalShowsAsWaitingUntilItIsApproved(t *testing.T) {
 	webtest.WantText(t, ana.Get("/invoices?q=A-4"), "Withdrawal waiting for approval")
 	webtest.WantText(t, ana.Get("/invoices/"+id), "This invoice still counts")
 	webtest.WantText(t, ana.Get("/billing/reminder/"+id), "Please pay €1,200.00")
-	house.Does(wish.ApproveCosts{Costs: []string{id}})
+	house.Does(orders.ApproveCosts{Costs: []string{id}})
 	webtest.WantNoText(t, ana.Get("/invoices"), "overdue", "waiting")
 	webtest.WantText(t, ana.Get("/invoices/"+id), "no longer counts")
 }
 
 func TestInvoiceSizeIsCheckedFirst(t *testing.T) {
 	c := newBillingCoop(t)
-	draft := func(cmd wish.IssueInvoice) (err error) {
-		if failed := c.Read(t.Context(), func(v *desk.View) { _, err = cmd.Prepare(v) }); failed != nil {
+	draft := func(cmd billing.IssueInvoice) (err error) {
+		if failed := c.Read(t.Context(), func(v *view.View) { _, err = cmd.Prepare(v) }); failed != nil {
 			t.Fatal(failed)
 		}
 		return err
 	}
-	lines := slices.Repeat([]wish.InvoiceLine{{Text: "Keys", Price: "3"}}, 2000)
-	for _, cmd := range []wish.IssueInvoice{
+	lines := slices.Repeat([]billing.InvoiceLine{{Text: "Keys", Price: "3"}}, 2000)
+	for _, cmd := range []billing.IssueInvoice{
 		{Client: "Nobody", Lines: lines}, {Client: "Surgery", Lines: lines[:100]}, // its draft has a line too
 	} {
 		if err := draft(cmd); err == nil || api.AsError(err).Code != "billing/many-lines" {
@@ -91,9 +92,9 @@ func TestInvoiceSizeIsCheckedFirst(t *testing.T) {
 		}
 	}
 	lines[100].Quantity = "0"
-	c.Does(wish.IssueInvoice{Client: "Surgery", Extra: true, Lines: lines[:101]})
+	c.Does(billing.IssueInvoice{Client: "Surgery", Extra: true, Lines: lines[:101]})
 
-	err := draft(wish.IssueInvoice{Client: strings.Repeat("x", 1<<20)})
+	err := draft(billing.IssueInvoice{Client: strings.Repeat("x", 1<<20)})
 	if e := api.AsError(err); e.Code != "client/none" || len(e.Text+e.Hint) > 300 || len(e.Args[0].(string)) > 100 {
 		t.Errorf("a huge name gives %s with %d bytes", e.Code, len(e.Text+e.Hint))
 	}
@@ -102,7 +103,7 @@ func TestInvoiceSizeIsCheckedFirst(t *testing.T) {
 func TestInvoiceFormNoticesARepeatAlthoughOrdersAreOpen(t *testing.T) {
 	const at = "/invoices/new"
 	house, _ := settledRolls(t)
-	house.Does(wish.BookInvoice{Party: "Mill Farm", Total: "200"})
+	house.Does(orders.BookInvoice{Party: "Mill Farm", Total: "200"})
 	ana := webtest.OpenAsMember(t, house)
 	page := sendBillingForm(t, ana, at, ana.Get(at), "book", "name", "Mill Farm", "total", "200")
 	webtest.WantText(t, page, "was already entered", "It comes on top of the one already entered")

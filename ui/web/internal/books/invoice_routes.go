@@ -2,7 +2,7 @@ package books
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/web/internal/kit"
 )
 
@@ -14,7 +14,7 @@ var invoiceSubject = kit.Subject{
 		{Path: "/invoices/new", Show: showNewInvoice, Actions: kit.Actions{"book": bookInvoice}},
 		{Path: issuedInvoicePath, Show: showNewInvoice, Actions: kit.Actions{"book": bookInvoice}},
 		{Path: "/invoices/{id}", Show: showInvoice, Actions: kit.Actions{
-			"withdraw": kit.SignForm[wish.WithdrawInvoice]("invoice"),
+			"withdraw": kit.SignForm[orders.WithdrawInvoice]("invoice"),
 		}},
 		{Path: "/invoices/{id}/edit", Show: showInvoiceCorrection, Actions: kit.Actions{
 			"look": reviewInvoice, "change": kit.Redisplay, "sign": enterInvoice, "book": bookInvoice,

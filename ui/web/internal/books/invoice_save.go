@@ -7,31 +7,30 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // typedInvoice reads the form as an invoice for orders.
-func typedInvoice(v *kit.Request) wish.EnterInvoice {
+func typedInvoice(v *kit.Request) orders.EnterInvoice {
 	typed := func(name string) *string { return new(v.Typed(name)) }
-	cmd := wish.EnterInvoice{
+	cmd := orders.EnterInvoice{
 		Total: typed("total"), Credit: v.Typed("credit") != "", Number: typed("number"), Day: typed("day"),
 		Deposits: typed("deposits"), Returned: typed("returned"), Shelf: typed("shelf"), Delivery: typed("delivery"),
 		Discount: typed("discount"), DeliverySharing: v.Typed("delivery_sharing"),
 		DiscountSharing: v.Typed("discount_sharing"), Note: typed("note"), Photos: shared.PhotosToKeep(v),
 		Additional: v.Typed("additional") != "", Attached: postedAttached(v), Tax: v.Edited("tax"),
 	}
-	orders := v.PostForm["order"]
+	list := v.PostForm["order"]
 	if strings.HasPrefix(v.URL.Path, "/invoices/") {
 		cmd.Corrects, cmd.Version = v.PathValue("id"), v.Typed("version")
-	} else if len(orders) == 0 {
-		orders = []string{v.PathValue("id")}
+	} else if len(list) == 0 {
+		list = []string{v.PathValue("id")}
 	}
-	for _, id := range orders {
-		cmd.Orders = append(cmd.Orders, wish.InvoicedOrder{Order: id, Goods: v.Typed(goodsField + id)})
+	for _, id := range list {
+		cmd.Orders = append(cmd.Orders, orders.InvoicedOrder{Order: id, Goods: v.Typed(goodsField + id)})
 	}
 	return cmd
 }
@@ -45,7 +44,7 @@ func enterInvoice(v *kit.Request) (string, error) {
 
 // bookInvoice saves a form that starts from a party. If that has orders without an invoice, it first asks about them.
 func bookInvoice(v *kit.Request) (string, error) {
-	cmd := wish.BookInvoice{
+	cmd := orders.BookInvoice{
 		Corrects: v.PathValue("id"), Version: v.Typed("version"), Issued: v.URL.Path == issuedInvoicePath,
 		Party: cmp.Or(v.Typed("name"), v.Typed("party")), New: v.Typed("name") != "", Unit: v.Typed("unit"),
 		Total: v.Typed("total"), Credit: v.Typed("credit") != "", Number: new(v.Typed("number")), Day: v.Typed("day"),
@@ -55,7 +54,7 @@ func bookInvoice(v *kit.Request) (string, error) {
 	if cmd.Corrects != "" {
 		return v.SignAndConfirm(cmd, v.Say("The invoice is saved."), "/invoices/"+cmd.Corrects)
 	}
-	var m desk.OrderMatch
+	var m orders.OrderMatch
 	err := v.ReadView(func(pr *api.Presenter) (err error) {
 		if err = checkInvoiceAuthor(pr, cmd.Issued); err == nil {
 			m, err = cmd.Orders(pr.View)

@@ -8,16 +8,16 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/web/internal/webtest"
 )
 
 // deliveredRolls returns the ID of a delivered order of 100 rolls, which are estimated to cost 37.45.
 func deliveredRolls(house *nodetest.House) string {
 	id := webtest.OpenMillOrder("supplier,code,name,price,unit,tax\nMill Farm,roll,Bread roll,0.35,piece,7\n", house)
-	house.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "roll", Count: "100"}}})
-	house.Does(wish.CloseOrder{Order: id})
-	house.Does(wish.DeliverOrder{Order: id})
+	house.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "roll", Count: "100"}}})
+	house.Does(orders.CloseOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id})
 	return id
 }
 
@@ -32,13 +32,13 @@ func invoicePages(t *testing.T, ctx context.Context) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana, id := webtest.OpenTab(t, ctx, house).User, deliveredRolls(house)
 	webtest.CheckPages(t, ctx, ana, map[string]string{"invoice-new": "/orders/" + id + "/invoice"})
-	house.Does(wish.EnterInvoice{
-		Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("148.45"), Number: new("R-17"), Delivery: new("5"),
+	house.Does(orders.EnterInvoice{
+		Orders: []orders.InvoicedOrder{{Order: id}}, Total: new("148.45"), Number: new("R-17"), Delivery: new("5"),
 		Deposits: new("6"),
 	})
 	at := latestInvoicePath(house)
 	webtest.CheckPages(t, ctx, ana, map[string]string{"invoice": at, "invoices": "/invoices", "invoice-edit": at + "/edit"})
-	house.Does(wish.BookInvoice{Party: "Elm School", New: true, Issued: true, Total: "120", Number: new("7")})
+	house.Does(orders.BookInvoice{Party: "Elm School", New: true, Issued: true, Total: "120", Number: new("7")})
 	webtest.CheckPages(t, ctx, ana, map[string]string{
 		"invoice-issued": latestInvoicePath(house), "invoice-direct": "/invoices/new", "invoices-unpaid": "/invoices",
 		"invoice-issue": "/invoices/issued",
@@ -107,12 +107,12 @@ func TestTreasurerWhoIsNoBuyerCanWithdrawAnApprovedOrderInvoice(t *testing.T) {
 	bo := rest[0]
 	nodetest.Decide([]string{"office:Bo,buyer"}, ana, bo)
 	id := deliveredRolls(bo)
-	bo.Does(wish.SettleOrder{Order: id})
-	bo.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: new("3000")})
+	bo.Does(orders.SettleOrder{Order: id})
+	bo.Does(orders.EnterInvoice{Orders: []orders.InvoicedOrder{{Order: id}}, Total: new("3000")})
 	nodetest.AwaitSame(ana, bo)
 	treasurer, at := webtest.OpenAsMember(t, ana), latestInvoicePath(ana)
 	for c := range ana.See().State.Allowances.Unreviewed() {
-		ana.Does(wish.ApproveCosts{Costs: []string{c.ID.String()}})
+		ana.Does(orders.ApproveCosts{Costs: []string{c.ID.String()}})
 	}
 	webtest.WantOnPage(t, treasurer, at, "Withdraw invoice")
 	treasurer.Post(at, "do", "withdraw")

@@ -3,7 +3,7 @@ package books
 import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -108,15 +108,15 @@ func (d paymentPage) ExceedsAvailable() bool {
 
 // acceptShown accepts the page's payment, or pays its request.
 func acceptShown(v *kit.Request) (string, error) {
-	return v.Sign(wish.Accept{Payment: v.PathValue("id")})
+	return v.Sign(payments.Accept{Payment: v.PathValue("id")})
 }
 
 func declineShown(v *kit.Request) (string, error) {
-	return v.Sign(wish.Decline{Payment: v.PathValue("id"), Note: v.Typed("why"), Message: v.Typed("message")})
+	return v.Sign(payments.Decline{Payment: v.PathValue("id"), Note: v.Typed("why"), Message: v.Typed("message")})
 }
 
 func cancelShown(v *kit.Request) (string, error) {
-	return v.Sign(wish.Cancel{Payment: v.PathValue("id")})
+	return v.Sign(payments.Cancel{Payment: v.PathValue("id")})
 }
 
 // refundPayment returns all or part of a received payment with a new payment, and leads to that one.
@@ -124,7 +124,7 @@ func refundPayment(v *kit.Request) (string, error) {
 	if shared.NeedsHoursEcho(v) {
 		return kit.ShowAgain, nil
 	}
-	cmd := wish.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why"),
+	cmd := payments.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why"),
 		Message: v.Typed("message")}
 	return v.SignAndOpen("/payments/", cmd)
 }

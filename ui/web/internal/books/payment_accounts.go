@@ -7,7 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -42,7 +42,7 @@ func findAccount(pr *api.Presenter, typed string) (api.Who, error) {
 func payeeNames(pr *api.Presenter) (names []string, err error) {
 	people := pr.State.People
 	version := [4]any{people.Members.Identity(), people.Awaited.Identity(), people.Persons.Identity(), pr.Me.ID}
-	names = desk.Derive(pr.View, "payees", version, func() []string { return sortedPayees(pr) })
+	names = view.Derive(pr.View, "payees", version, func() []string { return sortedPayees(pr) })
 	treasury, err := findAccount(pr, member.Treasury)
 	return append(slices.Clip(names), treasury.Name), err
 }

@@ -10,8 +10,10 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -41,8 +43,8 @@ func TestPaymentsWorkInBrowser(t *testing.T) {
 
 func payingOwnerOfNeed(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	need := others[0].Does(wish.AddListing{
-		Listing: wish.Listing{Kind: new("need"), Title: new("Carry flour"), Price: new("2 euro")}})
+	need := others[0].Does(market.AddListing{
+		Listing: market.Listing{Kind: new("need"), Title: new("Carry flour"), Price: new("2 euro")}})
 	nodetest.AwaitSame(ana, others[0])
 	tab := webtest.OpenTab(t, ctx, ana)
 	tab.Open("/money/pay?to=Bo&for=" + need.String())
@@ -72,7 +74,7 @@ func reviewingDuplicate(t *testing.T, ctx context.Context) {
 func openingFinalStatement(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	bo.Does(wish.Pay{Who: "treasury", Amount: "34.40", Unit: "euro", Note: "Vegetable box"})
+	bo.Does(payments.Pay{Who: "treasury", Amount: "34.40", Unit: "euro", Note: "Vegetable box"})
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
 	ana.Sleep(70 * 24 * time.Hour) // so that the payment is not in the current month
@@ -131,9 +133,9 @@ func payingThroughThirdNode(t *testing.T, ctx context.Context) {
 	}
 	street.Meet(ana, bo, chi)
 	street.Meet(ana, dev)
-	dev.Await("Ana is connected", func(v *desk.View) bool { return v.Connected(ana.See().Device) })
+	dev.Await("Ana is connected", func(v *view.View) bool { return peers.Connected(v, ana.See().Device) })
 	nodetest.AwaitSame(all...)
-	if nodetest.Ask(dev, (*desk.View).Reachable) {
+	if nodetest.Ask(dev, peers.Reachable) {
 		t.Fatal("the tellers are known to be reachable already, so the payment would need no check")
 	}
 	tab := webtest.OpenTab(t, ctx, dev)
@@ -153,7 +155,7 @@ func payingThroughThirdNode(t *testing.T, ctx context.Context) {
 
 func readingBalanceChart(t *testing.T, ctx context.Context) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	ana.Does(wish.Pay{Who: "treasury", Amount: "12.50"})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "12.50"})
 	tab := webtest.OpenTab(t, ctx, ana)
 	webtest.Run(t, ctx, chromedp.EmulateViewport(1280, 800))
 	tab.Open("/money")

@@ -7,7 +7,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -19,11 +20,11 @@ func TestPayerIsLedToTheOpenRequest(t *testing.T) {
 	bo, all := others[0], append(others, ana)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	post := func(title string) string {
-		return bo.Does(wish.AddListing{Listing: wish.Listing{Kind: new("need"), Title: &title}}).String()
+		return bo.Does(market.AddListing{Listing: market.Listing{Kind: new("need"), Title: &title}}).String()
 	}
 	need, unrelated := post("Carry <b>flour</b>"), post("Paint")
 	nodetest.AwaitSame(all...)
-	request := ana.Does(wish.Request{Who: "Bo", Amount: "12.50", Unit: "euro", For: need}).String()
+	request := ana.Does(payments.Request{Who: "Bo", Amount: "12.50", Unit: "euro", For: need}).String()
 	nodetest.AwaitSame(all...)
 	review := func(to string) string {
 		return b.Post("/money/pay", "to", to, "for", need, "amount", "12", "unit", "euro", "do", "look")
@@ -47,11 +48,11 @@ func TestPayerIsLedToTheOpenRequest(t *testing.T) {
 	webtest.WantText(t, a.Get("/offers/"+need), "You requested €12.50 from Bo")
 	webtest.WantText(t, b.Get("/"), named)
 
-	payment := bo.Does(wish.Pay{Who: "Ana", Amount: "12.50", Unit: "euro", For: need}).String()
+	payment := bo.Does(payments.Pay{Who: "Ana", Amount: "12.50", Unit: "euro", For: need}).String()
 	nodetest.AwaitSame(all...)
 	webtest.WantText(t, b.Get("/payments/"+request), paid, "€12.50 sent to Ana, awaiting acceptance", "Send €12.50 anyway")
 	webtest.WantText(t, a.Get("/"), "Bo sent you €12.50 "+named)
-	ana.Does(wish.Accept{Payment: payment})
+	ana.Does(payments.Accept{Payment: payment})
 	nodetest.AwaitSame(all...)
 	for _, path := range []string{"/", "/money", "/payments/" + request, "/offers/" + need} {
 		webtest.WantText(t, b.Get(path), paid, "You paid Ana €12.50 on ")
@@ -61,10 +62,10 @@ func TestPayerIsLedToTheOpenRequest(t *testing.T) {
 	webtest.WantText(t, a.Get("/money/euro"), "Bo"+named)
 	webtest.WantText(t, b.Get("/money/statement?unit=euro"), "Payment to Ana"+named, "Download for accounting software (hledger)")
 
-	ana.Does(wish.Reverse{Payment: payment})
+	ana.Does(payments.Reverse{Payment: payment})
 	nodetest.AwaitSame(all...)
 	webtest.WantNoText(t, b.Get("/payments/"+request), paid)
-	bo.Does(wish.Accept{Payment: request})
+	bo.Does(payments.Accept{Payment: request})
 	nodetest.AwaitSame(all...)
 	webtest.WantNoText(t, b.Get("/offers/"+need), open)
 	webtest.WantText(t, b.Get("/offers/"+need), "You paid Ana €12.50 on ")
@@ -82,7 +83,7 @@ func TestBothSidesLearnWhyAGuestCannotPay(t *testing.T) {
 	webtest.WantNoText(t, a.Get("/money/pay"), remedy)
 	webtest.WantText(t, a.Post("/money/ask", form("Bo", "5")...), "Bo has only €0.00 available", "Guests have no credit")
 	webtest.WantNoText(t, b.Post("/money/ask", form("Ana", "50.01")...), "has only") // it is not a guest's to know
-	request := ana.Does(wish.Request{Who: "Bo", Amount: "5", Unit: "euro"}).String()
+	request := ana.Does(payments.Request{Who: "Bo", Amount: "5", Unit: "euro"}).String()
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Get("/payments/"+request), remedy)
 	webtest.WantText(t, a.Get("/"), "Members can vote and get the co-op’s standard credit limit")
@@ -99,8 +100,8 @@ func TestBothSidesLearnWhyAGuestCannotPay(t *testing.T) {
 func TestBalanceNamesWhatItLeavesOut(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])
-	payment := others[0].Does(wish.Pay{Who: "Ana", Amount: "20", Unit: "euro"}).String()
-	others[0].Does(wish.Request{Who: "Ana", Amount: "3", Unit: "euro"})
+	payment := others[0].Does(payments.Pay{Who: "Ana", Amount: "20", Unit: "euro"}).String()
+	others[0].Does(payments.Request{Who: "Ana", Amount: "3", Unit: "euro"})
 	nodetest.AwaitSame(ana, others[0])
 	for _, path := range []string{"/", "/money/euro", "/money/statement?unit=euro"} {
 		webtest.WantText(t, a.Get(path), "Not included: €20.00 in incoming payments")
@@ -109,7 +110,7 @@ func TestBalanceNamesWhatItLeavesOut(t *testing.T) {
 	}
 	webtest.WantNoText(t, a.Get("/money/statement?unit=euro&from=2020-01-01&to=2020-01-31"), "Not included")
 	webtest.WantText(t, b.Get("/money/euro"), "Available to spend: €30.00, all of it credit.")
-	ana.Does(wish.Accept{Payment: payment})
+	ana.Does(payments.Accept{Payment: payment})
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantNoText(t, a.Get("/"), "Not included")
 	webtest.WantText(t, a.Get("/money/euro"), "Available to spend: €70.00, of which €50.00 is credit.")

@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -51,7 +51,7 @@ func (f booksHelpers) FilterDay(typed string) string {
 
 var moneyActions = kit.Actions{
 	"accept": shared.AcceptListed, "decline": shared.DeclineListed, "cancel": cancelListed, "always": enableAutoAccept,
-	"by-hand": kit.SignForm[wish.AcceptByHand](kit.NoID),
+	"by-hand": kit.SignForm[payments.AcceptByHand](kit.NoID),
 }
 
 func showMoney(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -158,13 +158,13 @@ func showUnpaid(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // cancelListed cancels the unanswered payment or request that the form names.
 func cancelListed(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.Cancel{Payment: v.Typed("id")}, v.Say("Cancelled. No money was moved."), "")
+	return v.SignAndConfirm(payments.Cancel{Payment: v.Typed("id")}, v.Say("Cancelled. No money was moved."), "")
 }
 
 // enableAutoAccept sets the auto-accept rule for one currency. The field "from" has one payer per line, and is empty
 // for everyone.
 func enableAutoAccept(v *kit.Request) (string, error) {
-	cmd := wish.AcceptAlways{Max: v.Typed("max"), Unit: v.Typed("unit")}
+	cmd := payments.AcceptAlways{Max: v.Typed("max"), Unit: v.Typed("unit")}
 	err := v.ReadView(func(pr *api.Presenter) error {
 		for _, line := range v.TypedLines("from") {
 			who, err := findAccount(pr, line)

@@ -11,9 +11,10 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/listing"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -61,7 +62,7 @@ func showPayForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := payPage{IsRequest: r.URL.Path == requestPaymentPath, To: r.FormValue("to"), Amount: r.FormValue("amount"),
 		Unit: r.FormValue("unit"), For: r.FormValue("for"), Note: r.FormValue("note"), Day: r.Typed("day")}
 	d.Today = r.Today()
-	d.OffersGift = !d.IsRequest && slices.ContainsFunc(desk.Units(pr.State), amount.IsHour)
+	d.OffersGift = !d.IsRequest && slices.ContainsFunc(view.Units(pr.State), amount.IsHour)
 	d.Gift = d.OffersGift && r.Typed("gift") != ""
 	if d.Subject, err = findPaymentSubject(pr, d.For); err != nil {
 		return out, err
@@ -141,7 +142,7 @@ func (d *payPage) prefill(pr *api.Presenter, r *kit.Request) {
 	typed, unit := r.AmountInput(price.From, price.Unit), price.Unit
 	if _, known := pr.State.People.Unit(unit); !known { // a price such as "20 min" is stored in minutes
 		typed = price.From + " " + price.Unit
-		unit = amount.DurationUnit(typed, desk.Units(pr.State))
+		unit = amount.DurationUnit(typed, view.Units(pr.State))
 	}
 	if unit == "" {
 		d.ForeignPrice = true
@@ -262,11 +263,11 @@ func (d payPage) formURL(path, to string) string {
 }
 
 // paymentCommand returns the payment or the request that the posted form describes.
-func paymentCommand(v *kit.Request) (wish.Command, error) {
-	cmd := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), For: v.Typed("for"),
+func paymentCommand(v *kit.Request) (command.Command, error) {
+	cmd := payments.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), For: v.Typed("for"),
 		Note: v.Typed("note"), Message: v.Typed("message"), Day: v.Typed("day")}
 	if v.Typed("gift") != "" {
-		cmd.For = desk.Gift
+		cmd.For = view.Gift
 	}
 	err := v.ReadView(func(pr *api.Presenter) error {
 		if v.URL.Path != requestPaymentPath && isAddress(pr, cmd.Who) {
@@ -277,7 +278,7 @@ func paymentCommand(v *kit.Request) (wish.Command, error) {
 		return err
 	})
 	if v.URL.Path == requestPaymentPath {
-		return wish.Request(cmd), err
+		return payments.Request(cmd), err
 	}
 	return cmd, err
 }

@@ -1,7 +1,9 @@
 package books
 
 import (
-	"coop/node/desk"
+	"coop/node/service/books"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -37,12 +39,12 @@ var moneySubject = kit.Subject{
 		"ledger/short": {"amount"}, "member/none": {"from"}, "member/several": {"from"}, "note": {"note", "why"},
 		"payment/offline-limit": {"amount"}, "payment/to-oneself": {"to"}, "reversal/too-much": {"amount"},
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskConfirm: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			payments.TaskConfirm: {
 				Tab: kit.MoneyMenu, Heading: f.Say("Payments"), ID: "to-answer", MorePath: kit.MoneyMenu,
 			},
-			desk.TaskPayExpense: {
+			books.TaskPayExpense: {
 				Tab: kit.MoneyMenu, Heading: f.Say("To pay"), MorePath: "/treasury", Describe: wordInstalmentTask,
 			},
 		}

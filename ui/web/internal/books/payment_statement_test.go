@@ -5,16 +5,16 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
 func TestStatementShowsAllTimesInMinutes(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	a := webtest.OpenAsMember(t, ana)
-	ana.Does(wish.Pay{Who: "treasury", Amount: "15.75"})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "15.75"})
 	webtest.WantNoText(t, a.Get("/money/statement"), "nearest minute")
-	ana.Does(wish.Pay{Who: "treasury", Amount: "2.58"})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "2.58"})
 	page := a.Get("/money/statement")
 	webtest.WantText(t, page, "−15 h 45 min", "−2 h 35 min", "−18 h 20 min", "nearest minute")
 	webtest.WantNoText(t, page, "2.58", "18.33")
@@ -23,10 +23,10 @@ func TestStatementShowsAllTimesInMinutes(t *testing.T) {
 func TestStatementNamesRefunds(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "2"}).String()
+	paid := bo.Does(payments.Pay{Who: "Ana", Amount: "2"}).String()
 	nodetest.AwaitSame(ana, bo)
-	ana.Does(wish.Accept{Payment: paid})
-	ana.Does(wish.Reverse{Payment: paid, Amount: "1"})
+	ana.Does(payments.Accept{Payment: paid})
+	ana.Does(payments.Reverse{Payment: paid, Amount: "1"})
 	nodetest.AwaitSame(ana, bo)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	for _, page := range []string{"/money/statement", "/money"} {

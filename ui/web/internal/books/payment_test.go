@@ -19,8 +19,12 @@ import (
 	"coop/internal/lab/machine"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/books"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -110,7 +114,7 @@ func TestPriceInAnotherCurrencyIsNotFilledIn(t *testing.T) {
 func TestPayFormTellsNamesakesApart(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Rob")
 	a := webtest.OpenAsMember(t, ana)
-	others[1].Does(wish.Rename{Name: "B0", Sure: true})
+	others[1].Does(people.Rename{Name: "B0", Sure: true})
 	nodetest.AwaitSame(ana, others[0], others[1])
 	for _, bo := range others {
 		form := a.Get("/money/pay?to=" + bo.See().Me.ID.String())
@@ -167,13 +171,13 @@ func TestRequestIsPaidDeclinedOrCancelled(t *testing.T) {
 func TestPayerLearnsOfACancelledRequest(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	b := webtest.OpenAsMember(t, others[0])
-	asked := ana.Does(wish.Request{Who: "Bo", Amount: "2"}).String()
+	asked := ana.Does(payments.Request{Who: "Bo", Amount: "2"}).String()
 	nodetest.AwaitSame(ana, others[0])
 	street.Part(ana)
 	page := b.Post("/payments/"+asked, "do", "accept")
 	webtest.WantText(t, b.Get("/money"), "A Ana", "Pending until confirmed by Ana")
 	paid := regexp.MustCompile(`href="(/payments/\w+)">View payment`).FindStringSubmatch(page)[1]
-	ana.Does(wish.Cancel{Payment: asked})
+	ana.Does(payments.Cancel{Payment: asked})
 	street.Meet(ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Get(paid), "Payment failed", "No money was moved.", "has already been cancelled")
@@ -199,7 +203,7 @@ func TestAutoAcceptTurnsOnAndOff(t *testing.T) {
 func TestStatementAgreesInEveryFormat(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
-	ana.Does(wish.Pay{Who: "treasury", Amount: "2", Note: "=dues; \"half\""})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "2", Note: "=dues; \"half\""})
 	nodetest.AwaitSame(ana, others[0])
 	page := a.Get("/money/statement?unit=hour")
 	webtest.WantText(t, page, "Statement", "Willow Street · hours", "Payment to Treasury", "−2 h", "Credit limit: 50 h.")
@@ -212,7 +216,7 @@ func TestStatementAgreesInEveryFormat(t *testing.T) {
 		!strings.Contains(sheet, ";-2,00;-2,00;") {
 		t.Errorf("a German spreadsheet cannot read\n%s", sheet)
 	}
-	ana.Does(wish.Pay{Who: "treasury", Amount: "1", Unit: "euro", Note: "x,=1+1,"})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "1", Unit: "euro", Note: "x,=1+1,"})
 	if sheet = a.Get("/money/statement?unit=euro&save=csv"); !strings.Contains(sheet, "x,'=1+1,") {
 		t.Errorf("a spreadsheet that cuts at commas runs\n%s", sheet)
 	}
@@ -240,7 +244,7 @@ func TestLongStatementIsPagedButPrintsWhole(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := webtest.OpenAsMember(t, ana)
 	for n := range 130 {
-		ana.Does(wish.Pay{Who: "treasury", Amount: "0.25",
+		ana.Does(payments.Pay{Who: "treasury", Amount: "0.25",
 			Note: fmt.Sprintf("Number %d. %s", n+1, strings.Repeat("Soup. ", 10))})
 	}
 	first := a.Get("/money/statement")
@@ -324,14 +328,14 @@ func TestLivePaymentsKeepTheSearch(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a := webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()), webtest.Navigate(a.BaseURL+"/money"))
-	others[0].Does(wish.Pay{Who: "Ana", Amount: "2", Note: "Wheel trued"})
+	others[0].Does(payments.Pay{Who: "Ana", Amount: "2", Note: "Wheel trued"})
 	webtest.Run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "Wheel trued")]`),
 		chromedp.Click(chromedp.CSS(`button[value="accept"]`)),
 		chromedp.WaitVisible(`//ul[@class="rows transactions"]//*[contains(text(), "Wheel trued")]`), webtest.Navigate(a.BaseURL+"/money?with=Bo"))
 	for _, h := range []*nodetest.House{others[1], others[0]} {
-		ask := ana.Does(wish.Request{Who: h.Name, Amount: "1", Note: "Soup for " + h.Name})
+		ask := ana.Does(payments.Request{Who: h.Name, Amount: "1", Note: "Soup for " + h.Name})
 		nodetest.AwaitSame(ana, others[0], others[1])
-		h.Does(wish.Accept{Payment: ask.String()})
+		h.Does(payments.Accept{Payment: ask.String()})
 		nodetest.AwaitSame(ana, others[0], others[1])
 	}
 	webtest.Run(t, ctx, chromedp.WaitVisible(`//ul[@class="rows transactions"]//*[contains(text(), "Soup for Bo")]`))
@@ -348,9 +352,9 @@ func moneyPages(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{"money-empty": "/money"})
 	for _, h := range others {
-		h.Does(wish.AcceptAlways{Max: "20", Unit: "hour"})
+		h.Does(payments.AcceptAlways{Max: "20", Unit: "hour"})
 	}
-	ana.Does(wish.AcceptAlways{Max: "5", Unit: "hour"})
+	ana.Does(payments.AcceptAlways{Max: "5", Unit: "hour"})
 	nodetest.Decide([]string{"tellers:Ana,Bo Lindqvist,Chiara Ferrò", "budget:Bo Lindqvist,1200 euro,rent,6,30",
 		"budget:Fatou Ndiaye,400 hour,repairs"}, append([]*nodetest.House{ana}, others...)...)
 	all := append([]*nodetest.House{ana}, others...)
@@ -370,24 +374,24 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		if p.by == 0 {
 			to = "Fatou Ndiaye"
 		}
-		received = all[p.by].Does(wish.Pay{Who: to, Amount: p.amount, Unit: "hour", Note: p.note}).String()
+		received = all[p.by].Does(payments.Pay{Who: to, Amount: p.amount, Unit: "hour", Note: p.note}).String()
 		nodetest.AwaitSame(all...)
 	}
-	others[0].Does(wish.Pay{Who: "Ana", Amount: "7.5", Unit: "hour",
+	others[0].Does(payments.Pay{Who: "Ana", Amount: "7.5", Unit: "hour",
 		Note: "Bike repair. I left it by your front door."})
-	ask := others[1].Does(wish.Request{Who: "Ana", Amount: "6.60", Unit: "euro",
+	ask := others[1].Does(payments.Request{Who: "Ana", Amount: "6.60", Unit: "euro",
 		Note: "Two sunflower loaves, picked up by your son"})
-	ana.Does(wish.Pay{Who: "Chiara Ferrò", Amount: "3", Unit: "euro", Note: "Flour"})
-	need := others[0].Does(wish.AddListing{Listing: wish.Listing{Kind: new("need"),
+	ana.Does(payments.Pay{Who: "Chiara Ferrò", Amount: "3", Unit: "euro", Note: "Flour"})
+	need := others[0].Does(market.AddListing{Listing: market.Listing{Kind: new("need"),
 		Title: new("Carry flour upstairs")}})
 	nodetest.AwaitSame(all...)
-	ana.Does(wish.Pay{Who: "Bo Lindqvist", Amount: "1.30", Unit: "hour", Note: "Flour"})
-	declined := ana.Does(wish.Request{Who: "Chiara Ferrò", Amount: "1", Note: "Honey"}).String()
+	ana.Does(payments.Pay{Who: "Bo Lindqvist", Amount: "1.30", Unit: "hour", Note: "Flour"})
+	declined := ana.Does(payments.Request{Who: "Chiara Ferrò", Amount: "1", Note: "Honey"}).String()
 	nodetest.AwaitSame(all...)
-	others[1].Does(wish.Decline{Payment: declined, Note: "That was a gift"})
+	others[1].Does(payments.Decline{Payment: declined, Note: "That was a gift"})
 	nodetest.AwaitSame(all...)
 	street.Part(ana)
-	ana.Does(wish.Pay{Who: "Fatou Ndiaye", Amount: "3", Unit: "hour", Note: "Sewing the awning for the market stall"})
+	ana.Does(payments.Pay{Who: "Fatou Ndiaye", Amount: "3", Unit: "hour", Note: "Sewing the awning for the market stall"})
 	part := regexp.MustCompile(`/treasury/pay\?of=\w+&amp;line=\d`).FindString(a.Get("/treasury?unit=euro"))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"money": "/money", "money-euro": "/money/euro", "pay": "/money/pay?to=Bo+Lindqvist&amount=6.60", "ask": "/money/ask",
@@ -405,11 +409,11 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		"treasury-pay": html.UnescapeString(part), "find-payments": "/money?with=treasury",
 	})
 	street.Meet(all...)
-	asked, b := ana.Does(wish.Request{Who: "Bo Lindqvist", Amount: "2"}).String(), webtest.OpenAsMember(t, others[0])
+	asked, b := ana.Does(payments.Request{Who: "Bo Lindqvist", Amount: "2"}).String(), webtest.OpenAsMember(t, others[0])
 	nodetest.AwaitSame(all...)
 	street.Part(others[0])
 	paid := b.Post("/payments/"+asked, "do", "accept")
-	ana.Does(wish.Cancel{Payment: asked})
+	ana.Does(payments.Cancel{Payment: asked})
 	nodetest.AwaitSame(ana, others[1], others[2])
 	street.Meet(all...)
 	nodetest.AwaitSame(all...)
@@ -425,9 +429,9 @@ func moneyPages(t *testing.T, ctx context.Context) {
 // leaveWillow has h leave the co-op, and waits until both h and witness know that this is confirmed.
 func leaveWillow(h, witness *nodetest.House) {
 	who := h.See().Me.ID
-	h.Does(wish.Leave{Coop: "Willow Street"})
+	h.Does(people.Leave{Coop: "Willow Street"})
 	for _, house := range []*nodetest.House{witness, h} {
-		house.Await("the member has left", func(v *desk.View) bool {
+		house.Await("the member has left", func(v *view.View) bool {
 			m, _ := v.State.People.Members.Get(who)
 			return m.Gone()
 		})
@@ -440,14 +444,14 @@ func TestPaymentIsCalledPaidOnlyOnceItIs(t *testing.T) {
 	bo, all := others[0], append(others, ana)
 	a, b, c := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo), webtest.OpenAsMember(t, others[1])
 	pay := func(amount string) string {
-		return bo.Does(wish.Pay{Who: "Ana", Amount: amount, Unit: "euro"}).String()
+		return bo.Does(payments.Pay{Who: "Ana", Amount: amount, Unit: "euro"}).String()
 	}
 	open, accepted, declined, cancelled := pay("1"), pay("2"), pay("3"), pay("4")
-	request := bo.Does(wish.Request{Who: "Ana", Amount: "5", Unit: "euro"}).String()
-	bo.Does(wish.Cancel{Payment: cancelled})
+	request := bo.Does(payments.Request{Who: "Ana", Amount: "5", Unit: "euro"}).String()
+	bo.Does(payments.Cancel{Payment: cancelled})
 	nodetest.AwaitSame(all...)
-	ana.Does(wish.Accept{Payment: accepted})
-	ana.Does(wish.Decline{Payment: declined})
+	ana.Does(payments.Accept{Payment: accepted})
+	ana.Does(payments.Decline{Payment: declined})
 	nodetest.AwaitSame(all...)
 	for id, want := range map[string][3]string{ // as Ana, Bo and Chi see it
 		open: {"Bo sent you €1.00, awaiting acceptance", "€1.00 sent to Ana, awaiting acceptance",
@@ -476,7 +480,7 @@ func TestReversedPaymentGetsAWarning(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
 	post := func(h *nodetest.House, kind string) string {
-		return h.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: new(h.Name + " " + kind)}}).String()
+		return h.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: new(h.Name + " " + kind)}}).String()
 	}
 	boNeed, boOffer, myNeed, myOffer := post(bo, "need"), post(bo, "offer"), post(ana, "need"), post(ana, "offer")
 	nodetest.AwaitSame(append(others, ana)...)
@@ -508,7 +512,7 @@ func TestReversedPaymentGetsAWarning(t *testing.T) {
 	}
 	webtest.WantText(t, a.Get("/money/pay"), "Bo offer", "Ana need")
 	webtest.WantNoText(t, a.Get("/money/pay"), "Bo need", "Ana offer")
-	request := bo.Does(wish.Request{Who: "Ana", Amount: "1", For: boNeed}).String()
+	request := bo.Does(payments.Request{Who: "Ana", Amount: "1", For: boNeed}).String()
 	nodetest.AwaitSame(ana, bo)
 	webtest.WantText(t, a.Get("/payments/"+request), "Here you would pay Bo instead.")
 }
@@ -518,9 +522,9 @@ func TestAmbiguousHoursAreEchoedBeforePaying(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	nodetest.Decide([]string{"budget:Bo,2.5 hour,repairs"}, ana, others[0])
-	received := others[0].Does(wish.Pay{Who: "Ana", Amount: "2.5"}).String()
+	received := others[0].Does(payments.Pay{Who: "Ana", Amount: "2.5"}).String()
 	nodetest.AwaitSame(ana, others[0])
-	ana.Does(wish.Accept{Payment: received})
+	ana.Does(payments.Accept{Payment: received})
 	nodetest.AwaitSame(ana, others[0])
 	of := regexp.MustCompile(`/treasury/pay\?of=(\w+)`).FindStringSubmatch(a.Get("/treasury"))[1]
 	for page, fields := range map[string][]string{
@@ -551,18 +555,18 @@ func paymentForms(t *testing.T, covered map[string]bool) {
 	a.Send(a.Send("/money/pay", "sign", "to", "Bo", "amount", "1", "unit", "euro"), "cancel")
 	a.Send("/money/ask", "sign", "to", "Bo", "amount", "2", "unit", "hour")
 	a.Send("/money", "cancel")
-	pay := wish.Pay{Who: "Ana", Amount: "3", Unit: "euro"}
+	pay := payments.Pay{Who: "Ana", Amount: "3", Unit: "euro"}
 	a.Send("/money", "accept", "id", a.ByBo(pay))
 	a.Send("/money", "decline", "id", a.ByBo(pay))
 	a.Send("/payments/"+a.ByBo(pay), "decline")
 	a.Send(a.Send("/payments/"+a.ByBo(pay), "accept"), "back", "amount", "1")
 	a.Send("/money", "always", "max", "5")
 	a.Send("/money", "by-hand")
-	a.ByBo(wish.Pay{Who: "treasury", Amount: "10", Unit: "euro"})
+	a.ByBo(payments.Pay{Who: "treasury", Amount: "10", Unit: "euro"})
 	nodetest.Decide([]string{"budget:Bo,4 euro,Paint,0,0"}, ana, a.Others[0], a.Others[1])
 	a.AwaitAll()
-	task := nodetest.Ask(ana, func(v *desk.View) desk.Task {
-		return v.Tasks()[slices.IndexFunc(v.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskPayExpense })].Tasks[0]
+	task := nodetest.Ask(ana, func(v *view.View) view.Task {
+		return service.Tasks(v)[slices.IndexFunc(service.Tasks(v), func(l view.TaskList) bool { return l.Kind == books.TaskPayExpense })].Tasks[0]
 	})
 	a.Send("/treasury/pay?line=0&of="+task.Budget.Proposal.String(), "sign", "amount", "1")
 }

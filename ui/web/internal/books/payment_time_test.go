@@ -5,17 +5,18 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
 func TestRoundedTimeIsShownBeforeItIsPaid(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
-	received := bo.Does(wish.Pay{Who: "Ana", Amount: "1"}).String()
-	offer := bo.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Tea"), Price: new("20 min")}})
+	received := bo.Does(payments.Pay{Who: "Ana", Amount: "1"}).String()
+	offer := bo.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Tea"), Price: new("20 min")}})
 	nodetest.AwaitSame(ana, bo)
-	ana.Does(wish.Accept{Payment: received})
+	ana.Does(payments.Accept{Payment: received})
 	nodetest.AwaitSame(ana, bo)
 
 	if form := a.Get("/money/pay?for=" + offer.String()); !strings.Contains(form, `value="20 min"`) {

@@ -8,7 +8,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -172,7 +172,7 @@ func payInstalment(v *kit.Request) (string, error) {
 	if shared.NeedsHoursEcho(v) {
 		return kit.ShowAgain, nil
 	}
-	made, err := v.Do(wish.PayInstalment{Proposal: v.Typed("of"), Line: uint32(line), Amount: v.Typed("amount"),
+	made, err := v.Do(payments.PayInstalment{Proposal: v.Typed("of"), Line: uint32(line), Amount: v.Typed("amount"),
 		Note: v.Typed("note"), Early: v.Typed("early") != "", Overdraw: v.Typed("overdraw") != ""})
 	if err != nil || made.Payment == nil {
 		return "/treasury", err

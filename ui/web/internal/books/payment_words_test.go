@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -12,10 +14,10 @@ func TestTopUpIsNamedByItsCause(t *testing.T) {
 	c := webtest.NewTemplateCoop(t, "food")
 	c.AddBankAccount()
 	bo := c.Guest("Bo")
-	c.Ana.Does(wish.Endorse{Who: "Bo"})
-	c.Ana.Does(wish.EnterBankLine{Other: "Bo", Amount: "60"})
+	c.Ana.Does(people.Endorse{Who: "Bo"})
+	c.Ana.Does(banking.EnterBankLine{Other: "Bo", Amount: "60"})
 	nodetest.AwaitSame(c.Ana, bo)
-	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
+	bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
 	nodetest.AwaitSame(c.Ana, bo)
 	p := webtest.OpenAsMember(t, bo)
 	for _, path := range []string{"/money", "/money/statement"} {
@@ -25,6 +27,6 @@ func TestTopUpIsNamedByItsCause(t *testing.T) {
 
 func TestTreasuryHasOnePage(t *testing.T) {
 	c := webtest.NewTemplateCoop(t, "food")
-	c.Ana.Does(wish.ClaimExpense{Amount: "3 euro", Note: "Soap"})
+	c.Ana.Does(payments.ClaimExpense{Amount: "3 euro", Note: "Soap"})
 	webtest.CheckPageTexts(t, webtest.OpenAsMember(t, c.Ana), "/books/funds/treasury", "Treasurers", "Open claims", "Soap")
 }

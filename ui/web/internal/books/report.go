@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -50,7 +50,7 @@ func showFinancialReport(pr *api.Presenter, r *kit.Request) (out kit.Page, err e
 	if asked.Get("all") == "" {
 		q.Limit = maxDebtRows
 	}
-	d := financialReportPage{Query: q, Units: desk.Units(pr.State)}
+	d := financialReportPage{Query: q, Units: view.Units(pr.State)}
 	if d.ReportResponse, err = api.ReportRoute.Answer(pr, q); err != nil {
 		return out, err
 	}

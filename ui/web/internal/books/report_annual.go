@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -25,7 +25,7 @@ type annualPage struct {
 }
 
 func newAnnualPage(pr *api.Presenter, scope api.ReportScope, report any) annualPage {
-	d := annualPage{ReportScope: scope, Report: report, Units: desk.Units(pr.State)}
+	d := annualPage{ReportScope: scope, Report: report, Units: view.Units(pr.State)}
 	for _, y := range pr.State.YearEnv().UpTo(pr.Today()) {
 		d.Years = append(d.Years, y.Name())
 	}

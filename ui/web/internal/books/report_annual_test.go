@@ -12,8 +12,10 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -25,7 +27,7 @@ const fridgeReceipt, rentReceipt = "%PDF-1.4\nOne fridge\n%%EOF\n", "%PDF-1.4\nR
 func keepTwoYears(t *testing.T) *nodetest.House {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	ana.Does(wish.ProposeBankAccount{Name: "Current account", IBAN: webtest.BankIBAN})
+	ana.Does(banking.ProposeBankAccount{Name: "Current account", IBAN: webtest.BankIBAN})
 	webtest.PassOpen("Current account", ana, bo)
 	attach := func(name, content string) string {
 		file, err := ana.Node.AddAttachment(name, strings.NewReader(content))
@@ -36,8 +38,8 @@ func keepTwoYears(t *testing.T) *nodetest.House {
 	}
 	enter := func(day, amount, category, description string, files ...string) {
 		amount, out := strings.CutPrefix(amount, "-")
-		ana.Does(wish.EnterBankLine{Day: day, Amount: amount, Out: out, Other: "treasury", EntryPurpose: wish.EntryPurpose{
-			Categories: &[]string{category}, Attached: wish.Attached{Description: &description, Attachments: &files},
+		ana.Does(banking.EnterBankLine{Day: day, Amount: amount, Out: out, Other: "treasury", EntryPurpose: banking.EntryPurpose{
+			Categories: &[]string{category}, Attached: payments.Attached{Description: &description, Attachments: &files},
 		}})
 	}
 	enter("2019-11-01", "12000", "grants", "City grant")
@@ -45,9 +47,9 @@ func keepTwoYears(t *testing.T) *nodetest.House {
 	enter("2020-04-01", "-310", "rent", "=1+1 <b>April</b>")
 	enter("2020-05-01", "-600", "equipment", "Fridge", attach("fridge.pdf", fridgeReceipt))
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
-	ana.Does(wish.EditCategory{Category: "rent", Number: new("4210")})
-	ana.Await("the entries are confirmed", func(v *desk.View) bool { return v.State.Committed.Bank.Posted.Len() == 4 })
+	bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
+	ana.Does(accounts.EditCategory{Category: "rent", Number: new("4210")})
+	ana.Await("the entries are confirmed", func(v *view.View) bool { return v.State.Committed.Bank.Posted.Len() == 4 })
 	return ana
 }
 

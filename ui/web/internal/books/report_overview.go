@@ -7,7 +7,13 @@ import (
 	"coop/crdt/amount"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/billing"
+	"coop/node/service/books"
+	"coop/node/service/payments"
+	"coop/node/service/payroll"
+	"coop/node/service/people"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -38,7 +44,7 @@ func showOverview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if d.Overview, err = pr.Overview(unit); err != nil {
 		return out, err
 	}
-	d.OtherUnits = slices.DeleteFunc(slices.Clone(desk.Units(pr.State)), func(u string) bool { return u == d.Unit })
+	d.OtherUnits = slices.DeleteFunc(slices.Clone(view.Units(pr.State)), func(u string) bool { return u == d.Unit })
 	if !amount.IsHour(d.Unit) {
 		err = d.loadBooks(pr)
 	}
@@ -80,16 +86,16 @@ func (d overviewPage) FigureURL(key string) string {
 func (d overviewPage) MonthsAgo(n int) api.OverviewMonth { return d.Months[len(d.Months)-1-n] }
 
 // officerTasks are the kinds of task that the overview lists although another tab counts them.
-var officerTasks = []desk.TaskKind{
-	desk.TaskConfirmHours, desk.TaskWages, desk.TaskPayExpense, desk.TaskApproveExpense, desk.TaskCountersign,
+var officerTasks = []view.TaskKind{
+	work.TaskConfirmHours, payroll.TaskWages, books.TaskPayExpense, payments.TaskApproveExpense, people.TaskCountersign,
 }
 
 // NextSteps returns the user's tasks as an officer. Overdue invoices have their own list.
 func (f booksHelpers) NextSteps() (requests []kit.TaskCard) {
 	tabs := f.TaskTabs()
 	for _, task := range f.Status.Tasks {
-		kind := desk.TaskKind(task.Kind)
-		if (tabs[kind] == kit.ManageTab && kind != desk.TaskOverdueInvoice) || slices.Contains(officerTasks, kind) {
+		kind := view.TaskKind(task.Kind)
+		if (tabs[kind] == kit.ManageTab && kind != billing.TaskOverdueInvoice) || slices.Contains(officerTasks, kind) {
 			requests = append(requests, f.TaskCard(task))
 		}
 	}

@@ -5,8 +5,12 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
+	"coop/node/command"
 	"coop/node/format/sheet"
-	"coop/node/wish"
+	"coop/node/service/billing"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -14,8 +18,8 @@ func TestOverviewShowsTheBooks(t *testing.T) {
 	c := newBillingCoop(t)
 	ana := webtest.OpenAsMember(t, c.House)
 	webtest.WantText(t, ana.Get("/manage"), "No income or spending yet", "Review drafts")
-	c.Does(wish.IssueInvoice{Client: "Surgery", Day: c.day(32)})
-	c.Does(wish.BookInvoice{Party: "Soap", New: true, Total: "20 euro", Day: c.day(3), Category: new("goods")})
+	c.Does(billing.IssueInvoice{Client: "Surgery", Day: c.day(32)})
+	c.Does(orders.BookInvoice{Party: "Soap", New: true, Total: "20 euro", Day: c.day(3), Category: new("goods")})
 	webtest.WantText(t, ana.Get("/manage"), "Owed to the co-op€214.80", "Owed by the co-op€54.30",
 		c.month.Format("January 2006")+"€180.50€20.00", "days overdue", "For your accountant")
 	webtest.WantText(t, ana.Get("/books"), "1 January "+c.Now().Format("2006"))
@@ -30,7 +34,7 @@ func TestOverviewShowsTheBooks(t *testing.T) {
 func TestOverviewShowsExchanges(t *testing.T) {
 	c := newPaperBank(t)
 	c.enter(c.slip(0, jose, maeve, "3"), c.slip(0, jose, "treasury", "1"), c.slip(c.ana.Now().Day(), maeve, jose, "2"))
-	c.bo.Does(wish.OnBehalfOf(otherJose, wish.Reverse{Payment: c.enter(c.slip(0, jose, otherJose, "5"))}))
+	c.bo.Does(command.OnBehalfOf(otherJose, payments.Reverse{Payment: c.enter(c.slip(0, jose, otherJose, "5"))}))
 	c.sync()
 	last := c.ana.Now().AddDate(0, 0, -c.ana.Now().Day()).Month().String()
 	webtest.WantText(t, c.ana.Get("/manage"), "Hours exchanged3 h"+last+": 2 h", "exchanges1"+last, "involved2"+last)
@@ -39,15 +43,15 @@ func TestOverviewShowsExchanges(t *testing.T) {
 func TestApproverSeesTheSlipThatTheyApproved(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Cy", "Di")
 	bo, cy, all := others[0], others[1], append(others, ana)
-	id := ana.Does(wish.ProposeWithoutDevice{Names: []string{jose}, Helpers: []string{"Ana"}})
+	id := ana.Does(people.ProposeWithoutDevice{Names: []string{jose}, Helpers: []string{"Ana"}})
 	nodetest.AwaitSame(all...)
 	for _, h := range all {
 		h.Votes(id, "yes")
 	}
 	nodetest.Decide([]string{"bylaw:privacy=balances"}, all...)
-	slip := ana.Does(wish.EnterSlips{Slips: []wish.Slip{{Day: ana.Now().Format("2006-01-02"), From: jose, To: "Ana", Amount: "1"}}})
+	slip := ana.Does(payments.EnterSlips{Slips: []payments.Slip{{Day: ana.Now().Format("2006-01-02"), From: jose, To: "Ana", Amount: "1"}}})
 	nodetest.AwaitSame(all...)
-	at := "/payments/" + bo.Does(wish.Accept{Payment: slip.String()}).String()
+	at := "/payments/" + bo.Does(payments.Accept{Payment: slip.String()}).String()
 	nodetest.AwaitSame(all...)
 	webtest.CheckPageTexts(t, webtest.OpenAsMember(t, bo), at, "Paid and confirmed")
 	other := webtest.OpenAsMember(t, cy)

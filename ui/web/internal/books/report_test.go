@@ -7,7 +7,7 @@ import (
 
 	"coop/internal/lab/tier"
 	"coop/node/format/sheet"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -25,7 +25,7 @@ func TestReportCoversARangeOfPeriods(t *testing.T) {
 	ana := webtest.OpenAsMember(t, c.Ana)
 	webtest.WantText(t, ana.Get("/books?unit=euro"), "no confirmed payments")
 	playYear(c)
-	c.Do(c.Bo, wish.Pay{Who: "treasury", Amount: "1 euro"})
+	c.Do(c.Bo, payments.Pay{Who: "treasury", Amount: "1 euro"})
 	webtest.WantText(t, ana.Get("/books?unit=euro&from=1&to=1"), "Period 1, in", "Audited", "Membership fees€20.00",
 		"Share capital (basic)", "Treasury: net worth", "A late entry can change these figures")
 	webtest.WantText(t, ana.Get("/books?from=2"), "Period 2 to date", "Dividends", "Former members' debts")

@@ -5,7 +5,7 @@ import (
 	"net/url"
 	"time"
 
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -37,7 +37,7 @@ func showTrading(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if !r.URL.Query().Has("first") && q.LastDay == "" {
 		q.FirstDay, q.LastDay = shared.StartOfMonth(pr.Now.Local()).AddDate(0, -1, 0).Format(time.DateOnly), r.Today()
 	}
-	d := tradingPage{Units: desk.Units(pr.State)}
+	d := tradingPage{Units: view.Units(pr.State)}
 	if d.TradingResponse, err = api.TradingRoute.Answer(pr, q); err != nil {
 		return out, err
 	}

@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -35,7 +35,7 @@ func showSlips(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	}
 	shown := min(len(waiting.Payments), maxListedSlips)
 	d, scanned := slipsPage{Waiting: waiting.Payments[:shown], More: len(waiting.Payments) - shown}, 0
-	for range pr.DeferredSlips() {
+	for range payments.DeferredSlips(pr.View) {
 		d.Deferred++
 	}
 	for p := range pr.State.Ledger.Latest(math.MaxUint64) {
@@ -61,7 +61,7 @@ func showSlips(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 }
 
 func acceptSlips(v *kit.Request) (string, error) {
-	cmd := wish.AcceptSlips{Payments: v.PostForm["payment"]}
+	cmd := payments.AcceptSlips{Payments: v.PostForm["payment"]}
 	return v.SignAndConfirm(cmd, v.Say("Payments accepted: {0}.", len(cmd.Payments)), slipsPath)
 }
 
@@ -123,22 +123,22 @@ func showSlipForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // typedSlips returns the rows of a posted [slipForm], up to the last that is not blank.
-func typedSlips(v *kit.Request) []wish.Slip {
-	all, filled := make([]wish.Slip, maxSlipRows), 0
+func typedSlips(v *kit.Request) []payments.Slip {
+	all, filled := make([]payments.Slip, maxSlipRows), 0
 	for i := range all {
 		field := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i+1)) }
-		all[i] = wish.Slip{
+		all[i] = payments.Slip{
 			Day: field("day"), From: field("payer"), To: field("payee"), Amount: field("amount"), Note: field("note"),
 		}
-		if all[i] != (wish.Slip{}) {
+		if all[i] != (payments.Slip{}) {
 			filled = i + 1
 		}
 	}
 	return all[:filled]
 }
 
-func slipsCommand(v *kit.Request) (cmd wish.EnterSlips, err error) {
-	cmd = wish.EnterSlips{Slips: typedSlips(v), Unit: v.Typed("unit"), Again: v.Typed("again") != ""}
+func slipsCommand(v *kit.Request) (cmd payments.EnterSlips, err error) {
+	cmd = payments.EnterSlips{Slips: typedSlips(v), Unit: v.Typed("unit"), Again: v.Typed("again") != ""}
 	cmd.PrivateNotes = v.Typed("private-notes") != ""
 	if v.URL.Path == importSlipsPath {
 		cmd.Table, cmd.Layout, err = shared.CarryTable(v)

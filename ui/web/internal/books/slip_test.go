@@ -10,7 +10,10 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 )
@@ -26,7 +29,7 @@ type paperBank struct {
 func newPaperBank(t *testing.T) paperBank {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	c := paperBank{street, webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, others[0])}
-	id := ana.Does(wish.ProposeWithoutDevice{Names: []string{jose, maeve, otherJose}, Helpers: []string{"Bo"}})
+	id := ana.Does(people.ProposeWithoutDevice{Names: []string{jose, maeve, otherJose}, Helpers: []string{"Bo"}})
 	c.sync()
 	ana.Votes(id, "yes")
 	c.bo.Votes(id, "yes")
@@ -38,12 +41,12 @@ func (c paperBank) sync() { nodetest.AwaitSame(c.ana.House, c.bo.House) }
 
 func (c paperBank) daysAgo(n int) string { return c.ana.Now().AddDate(0, 0, -n).Format(time.DateOnly) }
 
-func (c paperBank) slip(age int, from, to, amount string) wish.Slip {
-	return wish.Slip{Day: c.daysAgo(age), From: from, To: to, Amount: amount, Note: "Garden"}
+func (c paperBank) slip(age int, from, to, amount string) payments.Slip {
+	return payments.Slip{Day: c.daysAgo(age), From: from, To: to, Amount: amount, Note: "Garden"}
 }
 
-func (c paperBank) enter(slips ...wish.Slip) string {
-	id := c.bo.Does(wish.EnterSlips{Slips: slips})
+func (c paperBank) enter(slips ...payments.Slip) string {
+	id := c.bo.Does(payments.EnterSlips{Slips: slips})
 	c.sync()
 	return id.String()
 }
@@ -91,13 +94,13 @@ func TestRefundedSlipIsNoTrade(t *testing.T) {
 	c := newPaperBank(t)
 	id := c.enter(c.slip(40, jose, maeve, "3"))
 	webtest.WantText(t, c.bo.Get("/payments/"+id), "Use the account of "+maeve+" to correct this")
-	c.bo.Does(wish.OnBehalfOf(maeve, wish.Reverse{Payment: id}))
+	c.bo.Does(command.OnBehalfOf(maeve, payments.Reverse{Payment: id}))
 	c.enter(c.slip(41, jose, otherJose, "3"))
 	webtest.WantText(t, c.bo.Get("/books?last="+c.daysAgo(40)), "Paid by members3 h", "Number of exchanges1",
 		"People who gave or received help2")
 	webtest.WantText(t, c.bo.Get("/books/trading?last="+c.daysAgo(40)), "2 of 5", maeve+" No trades yet")
 	later := c.enter(c.slip(2, maeve, otherJose, "1"))
-	c.bo.Does(wish.OnBehalfOf(otherJose, wish.Reverse{Payment: later}))
+	c.bo.Does(command.OnBehalfOf(otherJose, payments.Reverse{Payment: later}))
 	c.sync()
 	webtest.WantText(t, c.bo.Get("/books?last="+c.daysAgo(40)), "Paid by members3 h")
 	statement := webtest.MainText(c.bo.Get("/money/statement?from=" + c.daysAgo(41) + "&who=" + c.bo.Whom(jose)))
@@ -113,27 +116,27 @@ func TestSlipsKeepTheLimitsTogether(t *testing.T) {
 	nodetest.Decide([]string{"bylaw:credit-limit/hour=4", "bylaw:offline-limit/hour=2"}, c.ana.House, c.bo.House)
 	c.sync()
 	spends, earns := c.slip(9, jose, maeve, "6"), c.slip(8, otherJose, jose, "2")
-	c.bo.Refuses(wish.EnterSlips{Slips: []wish.Slip{spends}}, "import/row", "ledger/short")
+	c.bo.Refuses(payments.EnterSlips{Slips: []payments.Slip{spends}}, "import/row", "ledger/short")
 	c.enter(spends, earns)
 	c.street.Part(c.bo.House)
-	c.bo.Refuses(wish.EnterSlips{Slips: []wish.Slip{c.slip(2, maeve, jose, "2"), c.slip(1, maeve, jose, "1")}},
+	c.bo.Refuses(payments.EnterSlips{Slips: []payments.Slip{c.slip(2, maeve, jose, "2"), c.slip(1, maeve, jose, "1")}},
 		"payment/offline")
 }
 
 func TestOfferOfAPaperMemberFollowsThem(t *testing.T) {
 	c := newPaperBank(t)
-	id := c.bo.Does(wish.AddListing{Listing: webtest.ListingCalled("Sewing"), For: maeve}).String()
+	id := c.bo.Does(market.AddListing{Listing: webtest.ListingCalled("Sewing"), For: maeve}).String()
 	c.sync()
 	claim := webtest.ListingCalled("Knitting")
 	claim.Tags = &[]string{"for:" + c.bo.Whom(maeve), "was:" + id}
-	stranger := c.ana.Does(wish.AddListing{Listing: claim})
+	stranger := c.ana.Does(market.AddListing{Listing: claim})
 	webtest.WantText(t, c.ana.Get("/offers"), "Sewing")
-	c.ana.Refuses(wish.CloseListing{ID: id}, "field/of-another")
-	c.ana.Does(wish.Erase{ID: stranger.String()})
+	c.ana.Refuses(market.CloseListing{ID: id}, "field/of-another")
+	c.ana.Does(market.Erase{ID: stranger.String()})
 
 	nodetest.Decide([]string{"office:Bo,treasurer"}, c.ana.House, c.bo.House)
 	c.sync()
-	c.bo.Does(wish.AddHelper{Helper: "Ana", Of: maeve})
+	c.bo.Does(people.AddHelper{Helper: "Ana", Of: maeve})
 	c.sync()
 	webtest.WantText(t, c.ana.Get("/offers/"+id), "Close listing")
 	edit := "/offers/" + id + "/edit"
@@ -142,10 +145,10 @@ func TestOfferOfAPaperMemberFollowsThem(t *testing.T) {
 	c.sync()
 	webtest.WantText(t, c.bo.Get("/offers"), "Mending")
 	webtest.WantNoText(t, c.bo.Get("/offers"), "Sewing")
-	c.bo.Refuses(wish.CloseListing{ID: id}, "listing/replaced")
+	c.bo.Refuses(market.CloseListing{ID: id}, "listing/replaced")
 
 	for _, officer := range []*webtest.User{c.ana, c.bo} {
-		officer.Does(wish.ChangeMember{Who: maeve, What: "resigned"})
+		officer.Does(people.ChangeMember{Who: maeve, What: "resigned"})
 		c.sync()
 	}
 	webtest.WantNoText(t, c.bo.Get("/offers"), "Sewing", "Mending")
@@ -153,7 +156,7 @@ func TestOfferOfAPaperMemberFollowsThem(t *testing.T) {
 
 func slipPages(t *testing.T, ctx context.Context) {
 	c := newPaperBank(t)
-	c.ana.Does(wish.Request{Who: jose, Amount: "2", Day: c.daysAgo(5), Note: "A lift to the doctor"})
+	c.ana.Does(payments.Request{Who: jose, Amount: "2", Day: c.daysAgo(5), Note: "A lift to the doctor"})
 	id := c.enter(c.slip(4, maeve, "Ana", "1"), c.slip(3, jose, maeve, "1:30"))
 	review := url.Values{"do": {"look"}, kit.TableField: {c.sheet(jose+","+maeve+",1.30", maeve+","+otherJose+",2")}}
 	webtest.Run(t, ctx, webtest.Navigate(c.bo.BaseURL+c.bo.Server.Ticket()))
@@ -165,7 +168,7 @@ func slipPages(t *testing.T, ctx context.Context) {
 
 func slipForms(t *testing.T, covered map[string]bool) {
 	c := newPaperBank(t)
-	c.ana.Does(wish.Request{Who: jose, Amount: "2", Day: c.daysAgo(5)})
+	c.ana.Does(payments.Request{Who: jose, Amount: "2", Day: c.daysAgo(5)})
 	c.sync()
 	bo := webtest.FormTrial{User: c.bo, T: t, Covered: covered}
 	bo.Send("/slips/new", "enter", "day-1", c.daysAgo(3), "payer-1", jose, "payee-1", maeve, "amount-1", "1")
@@ -202,7 +205,7 @@ func TestSlipNotesArePrivateUnderTheBylaw(t *testing.T) {
 			t.Errorf("%s starts with public notes", path)
 		}
 	}
-	c.bo.Does(wish.EnterSlips{PrivateNotes: true, Slips: []wish.Slip{c.slip(2, jose, "Bo", "1")}})
+	c.bo.Does(payments.EnterSlips{PrivateNotes: true, Slips: []payments.Slip{c.slip(2, jose, "Bo", "1")}})
 	c.sync()
 	webtest.CheckPageTexts(t, c.ana, "/slips", "this text is private", "!Garden")
 }
@@ -210,7 +213,7 @@ func TestSlipNotesArePrivateUnderTheBylaw(t *testing.T) {
 func TestSlipThatWasPaidMeanwhileIsNotTicked(t *testing.T) {
 	c := newPaperBank(t)
 	c.enter(c.slip(2, "Ana", maeve, "2"), c.slip(22, "Ana", maeve, "2"), c.slip(9, "Ana", maeve, "1"))
-	c.ana.Does(wish.Pay{Who: maeve, Amount: "2"})
+	c.ana.Does(payments.Pay{Who: maeve, Amount: "2"})
 	c.sync()
 	page := c.ana.Get("/slips")
 	webtest.WantText(t, page, "may be the same exchange")
@@ -235,7 +238,7 @@ func TestSheetOfSlipsSurvivesAChangeOfName(t *testing.T) {
 	c := newPaperBank(t)
 	sheet := c.sheet(jose + ",Ana,1")
 	c.bo.Post("/slips/import", "do", "enter", kit.TableField, sheet)
-	c.ana.Does(wish.Rename{Name: "Anna Lima"})
+	c.ana.Does(people.Rename{Name: "Anna Lima"})
 	c.sync()
 	webtest.WantText(t, c.bo.Post("/slips/import", "do", "look", kit.TableField, sheet),
 		"is read as Anna Lima", "people and amount: 1")
@@ -244,7 +247,7 @@ func TestSheetOfSlipsSurvivesAChangeOfName(t *testing.T) {
 func TestDecidedCorrectionsCountAsTheTradesTheyAre(t *testing.T) {
 	c := newPaperBank(t)
 	wrong, unpaid := c.enter(c.slip(40, jose, otherJose, "3")), c.enter(c.slip(40, "Ana", maeve, "1"))
-	c.ana.Does(wish.Decline{Payment: unpaid})
+	c.ana.Does(payments.Decline{Payment: unpaid})
 	nodetest.Decide([]string{
 		"adjust:" + otherJose + "," + jose + ",3 hour,Twice," + wrong,
 		"adjust:Ana," + maeve + ",1 hour,Garden," + unpaid + ",day=" + c.daysAgo(40),

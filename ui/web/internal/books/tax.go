@@ -12,8 +12,10 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/internal/alphabet"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/billing"
+	"coop/node/service/orders"
+	"coop/node/service/tax"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -158,7 +160,7 @@ func (d *taxPage) fillReport(pr *api.Presenter, r *kit.Request, q api.TaxReportR
 	d.Warnings = slices.DeleteFunc(slices.Clone(report.Warnings), func(w *api.Localized) bool {
 		return w.Code == "tax/changed-since"
 	})
-	books := pr.NewTaxBooks(report.Unit)
+	books := tax.NewTaxBooks(pr.View, report.Unit)
 	for i := range 4 {
 		q := quarterOf(pr.Today().Time()).Add(-i)
 		_, isFiled := books.Covering(bank.DayOf(q.start))
@@ -198,7 +200,7 @@ func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if r.Query("save") != "" {
 		return downloadTax(pr, r, q)
 	}
-	numbers := pr.TaxNumbers()
+	numbers := billing.TaxNumbers(pr.View)
 	d := taxPage{Settings: showsSettings(r)}
 	for _, who := range ownersOfKind(pr, ledger.OwnerSupplier) {
 		d.Parties = append(d.Parties, taxParty{who, numbers[who.ID]})
@@ -216,9 +218,9 @@ func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // usesPaymentDays reports whether the return for the first day of q went by day of payment, or else the latest one.
 func usesPaymentDays(pr *api.Presenter, q api.TaxReportRequest) bool {
-	unit, _ := desk.FindTaxUnit(pr.State, q.Unit)
-	books := pr.NewTaxBooks(unit)
-	if filed, err := books.Find(cmp.Or(q.From, pr.UsualBillingDay().String())); err == nil {
+	unit, _ := tax.FindTaxUnit(pr.State, q.Unit)
+	books := tax.NewTaxBooks(pr.View, unit)
+	if filed, err := books.Find(cmp.Or(q.From, billing.UsualBillingDay(pr.View).String())); err == nil {
 		return filed.Filed.Days.ByPayment
 	}
 	return books.UsesPaymentDays()
@@ -237,19 +239,19 @@ func downloadTax(pr *api.Presenter, r *kit.Request, q api.TaxReportRequest) (kit
 }
 
 func saveTaxNumber(v *kit.Request) (string, error) {
-	cmd := wish.SetTaxNumber{Party: v.Typed("party"), Number: v.Typed("tax_number")}
+	cmd := billing.SetTaxNumber{Party: v.Typed("party"), Number: v.Typed("tax_number")}
 	return v.SignAndConfirm(cmd, v.Say("Tax ID saved."), "")
 }
 
 func saveTax(v *kit.Request) (string, error) {
 	separators := strings.NewReplacer(", ", " ", ";", " ", "%,", " ", "%", " ")
 	rates := strings.Fields(separators.Replace(cmp.Or(v.Typed("rates"), "0")))
-	cmd := wish.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
+	cmd := tax.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
 	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), "")
 }
 
 func recordTaxReturn(v *kit.Request) (string, error) {
-	cmd := wish.RecordTaxReturn{
+	cmd := tax.RecordTaxReturn{
 		From: v.Typed("filed_from"), Until: v.Typed("filed_until"), Basis: v.Typed("basis"), Unit: v.Typed("unit"),
 		Amount: v.Typed("filed"), Book: v.Typed("book") != "",
 	}
@@ -264,19 +266,21 @@ func recordTaxReturn(v *kit.Request) (string, error) {
 func setTaxRate(v *kit.Request) (string, error) {
 	rate := v.Typed("rate")
 	if id := v.Typed("invoice"); id != "" {
-		return v.SignAndConfirm(wish.BookInvoice{Corrects: id, Tax: &rate}, v.Say("Rate saved."), v.URL.RequestURI())
+		return v.SignAndConfirm(orders.BookInvoice{Corrects: id, Tax: &rate}, v.Say("Rate saved."), v.URL.RequestURI())
 	}
-	cmd := wish.CorrectBookEntry{Entry: v.Typed("entry"), EntryPurpose: wish.EntryPurpose{Categories: &[]string{rate}}}
+	cmd := banking.CorrectBookEntry{
+		Entry: v.Typed("entry"), EntryPurpose: banking.EntryPurpose{Categories: &[]string{rate}},
+	}
 	return v.SignAndConfirm(cmd, v.Say("Rate saved. Home asks a second person to confirm it."), v.URL.RequestURI())
 }
 
 func withdrawTaxReturn(v *kit.Request) (string, error) {
-	cmd := wish.WithdrawTaxReturn{Return: v.Typed("return")}
+	cmd := tax.WithdrawTaxReturn{Return: v.Typed("return")}
 	return v.SignAndConfirm(cmd, v.Say("Record withdrawn."), v.URL.RequestURI())
 }
 
 func moveTax(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/entries/", wish.AddBookEntry{
+	return v.SignAndOpen("/entries/", banking.AddBookEntry{
 		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("credit"), To: v.Typed("debit"),
 		Day: v.Typed("day"), Fund: v.Typed("fund"),
 	})

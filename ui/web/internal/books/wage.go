@@ -11,9 +11,10 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/menu"
 	"coop/internal/parse"
-	"coop/node/desk"
 	"coop/node/format/sheet"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/payroll"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -40,8 +41,8 @@ var wageSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: wagesPath, Label: f.Say("Wages")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskWages: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{payroll.TaskWages: {
 			Tab: wagesPath, Heading: f.Say("Wages"), Action: f.Say("Open pay list"), Path: payListOfTask,
 		}}
 	},
@@ -53,13 +54,13 @@ func payListOfTask(t api.Task) string { return wagesPath + "/" + fmt.Sprint(t.Wh
 // wagesPage lists the months, the rates and the advances.
 type wagesPage struct {
 	api.WagesResponse
-	Accounts []desk.BankAccount
+	Accounts []accounts.BankAccount
 	Today    string
 }
 
 func showWages(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	all, err := api.WagesRoute.Answer(pr, api.Nothing{})
-	d := wagesPage{all, desk.BankAccounts(pr.State), r.Today()}
+	d := wagesPage{all, accounts.BankAccounts(pr.State), r.Today()}
 	return kit.Page{Template: "wages", Title: "Wages", Style: "wages", Data: d}, err
 }
 
@@ -125,26 +126,26 @@ func showPayList(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 func enterWages(v *kit.Request) (string, error) {
-	cmd := wish.EnterWages{Month: v.PathValue("id"), Version: v.Typed("version"), Cancel: v.Typed("do") == "cancel"}
+	cmd := payroll.EnterWages{Month: v.PathValue("id"), Version: v.Typed("version"), Cancel: v.Typed("do") == "cancel"}
 	cmd.AddHours = v.Typed("do") == "add-hours"
 	if v.Typed("worker-new") == "" && v.Typed("gross-new")+v.Typed("net-new")+v.Typed("employer-new") != "" {
 		return "", reason.New("wage/who")
 	}
 	for _, row := range v.FilledFields("worker-") {
-		cmd.Slips = append(cmd.Slips, wish.WageFigures{Who: row.Value, Gross: v.Typed("gross-" + row.Name),
+		cmd.Slips = append(cmd.Slips, payroll.WageFigures{Who: row.Value, Gross: v.Typed("gross-" + row.Name),
 			Net: v.Typed("net-" + row.Name), Employer: v.Typed("employer-" + row.Name)})
 	}
 	return v.SignAndConfirm(cmd, v.Say("Saved. A second person needs to sign it."), v.URL.Path)
 }
 
 func reviewWages(v *kit.Request) (string, error) {
-	return v.Sign(wish.ReviewWages{
+	return v.Sign(payroll.ReviewWages{
 		Month: v.PathValue("id"), Version: v.Typed("version"), Discard: v.Typed("do") == "discard",
 	})
 }
 
 func advanceWage(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.AdvanceWage{
+	return v.SignAndConfirm(payroll.AdvanceWage{
 		Who: v.Typed("who"), Amount: v.Typed("amount"), Account: v.Typed("account"), Day: v.Typed("day"),
 	}, v.Say("Saved. A second person needs to sign it."), wagesPath)
 }

@@ -7,7 +7,9 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/payroll"
+	"coop/node/service/work"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -17,12 +19,12 @@ func newPayroll(t *testing.T) (paperBank, string) {
 	c := newPaperBank(t)
 	day := c.daysAgo(c.ana.Now().Day() + 3)
 	nodetest.Decide([]string{"pay-rate:15 euro,hour," + day}, c.ana.House, c.bo.House)
-	till := c.ana.Does(wish.ProposeBankAccount{Title: "Till", Name: "Till", Cash: true, Unit: "euro"})
+	till := c.ana.Does(banking.ProposeBankAccount{Title: "Till", Name: "Till", Cash: true, Unit: "euro"})
 	c.sync()
 	c.ana.Votes(till, "yes")
 	c.bo.Votes(till, "yes")
-	c.ana.Does(wish.AddHours{Who: jose, Hours: "6:20", Day: day})
-	c.ana.Does(wish.AddHours{Who: maeve, Hours: "8", Day: day, Kind: "sick"})
+	c.ana.Does(work.AddHours{Who: jose, Hours: "6:20", Day: day})
+	c.ana.Does(work.AddHours{Who: maeve, Hours: "8", Day: day, Kind: "sick"})
 	c.sync()
 	return c, day[:7]
 }
@@ -52,10 +54,10 @@ func TestPayListIsEnteredSignedAndListedToTransfer(t *testing.T) {
 
 func wagePages(t *testing.T, ctx context.Context) {
 	c, month := newPayroll(t)
-	c.ana.Does(wish.AddHours{Who: jose, Hours: "4"})
-	c.ana.Does(wish.EnterWages{Month: month, Slips: []wish.WageFigures{{Who: jose, Net: "70", Employer: "20"}}})
+	c.ana.Does(work.AddHours{Who: jose, Hours: "4"})
+	c.ana.Does(payroll.EnterWages{Month: month, Slips: []payroll.WageFigures{{Who: jose, Net: "70", Employer: "20"}}})
 	c.sync()
-	c.bo.Does(wish.ReviewWages{Month: month})
+	c.bo.Does(payroll.ReviewWages{Month: month})
 	c.sync()
 	webtest.Run(t, ctx, webtest.Navigate(c.ana.BaseURL+c.ana.Server.Ticket()))
 	webtest.CheckPages(t, ctx, c.ana, map[string]string{
@@ -81,13 +83,13 @@ func TestPayListRepeatsTheFiguresOfAnEqualGrossPay(t *testing.T) {
 	if !strings.Contains(c.ana.Get("/manage"), `href="/wages/`+month) {
 		t.Error("the task does not lead to its month")
 	}
-	c.ana.Does(wish.EnterWages{Month: month, Slips: []wish.WageFigures{
+	c.ana.Does(payroll.EnterWages{Month: month, Slips: []payroll.WageFigures{
 		{Who: jose, Net: "70", Employer: "20"}, {Who: maeve, Net: "90", Employer: "30"},
 	}})
 	c.sync()
-	c.bo.Does(wish.ReviewWages{Month: month})
-	c.ana.Does(wish.AddHours{Who: jose, Hours: "6:20"})
-	c.ana.Does(wish.AddHours{Who: maeve, Hours: "9"})
+	c.bo.Does(payroll.ReviewWages{Month: month})
+	c.ana.Does(work.AddHours{Who: jose, Hours: "6:20"})
+	c.ana.Does(work.AddHours{Who: maeve, Hours: "9"})
 	c.sync()
 	at := "/wages/" + c.daysAgo(0)[:7]
 	webtest.WantText(t, c.ana.Get(at), "6:20 · Copied from last month")

@@ -6,8 +6,7 @@ import (
 	"net/url"
 
 	"coop/crdt/rules/year"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/years"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -37,7 +36,7 @@ func showYear(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 func signYear(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.SignYear{
+	return v.SignAndConfirm(years.SignYear{
 		Year: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note"),
 		Incomplete: v.Typed("incomplete") != "",
 	}, v.Say("You have signed the books."), "")
@@ -51,19 +50,19 @@ func (d yearPage) ReportPath(unit string) string {
 // GapPath returns the path of the page on which something that a year lacks can be put right.
 func (f booksHelpers) GapPath(d yearPage, g api.YearGap) string {
 	switch {
-	case g.Kind == desk.GapPay:
+	case g.Kind == years.GapPay:
 		return wagesPath
-	case g.Kind == desk.GapTax:
+	case g.Kind == years.GapTax:
 		return taxPath + "?" + url.Values{"first": {d.First}, "last": {d.Last}}.Encode()
-	case g.Kind == desk.GapDues && g.About == nil:
+	case g.Kind == years.GapDues && g.About == nil:
 		return "/books/leavers"
-	case g.Kind == desk.GapCost:
+	case g.Kind == years.GapCost:
 		return costsPath
-	case g.Kind == desk.GapUnbilled && g.About == nil:
+	case g.Kind == years.GapUnbilled && g.About == nil:
 		return "/hours/month?month=" + d.Last[:len("2006-01")]
-	case g.Kind == desk.GapUnbilled:
+	case g.Kind == years.GapUnbilled:
 		return billingPath + "?through=" + d.Last
-	case g.Kind == desk.GapEntry:
+	case g.Kind == years.GapEntry:
 		return "/entries/" + g.ID.String()
 	case g.About != nil:
 		return f.PathOf(g.About)

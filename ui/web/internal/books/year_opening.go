@@ -12,8 +12,9 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/year"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/years"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -34,7 +35,7 @@ type openingPage struct {
 }
 
 type openingRow struct {
-	wish.OpeningLine
+	years.OpeningLine
 	N        int
 	Meanings []openingMeaning // what its name can mean
 }
@@ -58,7 +59,7 @@ func showOpening(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		}
 		d.Names = append(d.Names, m.Value)
 	}
-	cmd, posted := r.Result.(wish.ProposeOpening)
+	cmd, posted := r.Result.(years.ProposeOpening)
 	cmd, warnings, err := pr.ReadOpening(cmd)
 	d.Warnings = warnings
 	if !posted || err != nil {
@@ -73,7 +74,7 @@ func showOpening(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if err != nil {
 		r.Err = r.LocalizeError(pr.Error(err))
 	}
-	for i, l := range append(cmd.Lines, make([]wish.OpeningLine, spareOpeningRows)...) {
+	for i, l := range append(cmd.Lines, make([]years.OpeningLine, spareOpeningRows)...) {
 		row := openingRow{OpeningLine: l, N: i + 1}
 		for _, n := range names.Meanings(l) {
 			row.Meanings = append(row.Meanings, names.describe(n.Item))
@@ -85,7 +86,7 @@ func showOpening(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // initialOpening returns the lines that are in force, and an empty one for each other name.
-func initialOpening(r *kit.Request, lines []wish.OpeningLine, all []openingMeaning) []wish.OpeningLine {
+func initialOpening(r *kit.Request, lines []years.OpeningLine, all []openingMeaning) []years.OpeningLine {
 	stated := map[string]bool{}
 	for i, l := range lines {
 		stated[l.Name] = true
@@ -95,7 +96,7 @@ func initialOpening(r *kit.Request, lines []wish.OpeningLine, all []openingMeani
 	}
 	for _, m := range all {
 		if !stated[m.Value] && len(lines) < year.MaxOpeningItems {
-			lines = append(lines, wish.OpeningLine{Name: m.Value})
+			lines = append(lines, years.OpeningLine{Name: m.Value})
 		}
 	}
 	return lines
@@ -103,15 +104,15 @@ func initialOpening(r *kit.Request, lines []wish.OpeningLine, all []openingMeani
 
 // openingLabels names the items of an opening balance sheet for a form.
 type openingLabels struct {
-	wish.OpeningNames
+	years.OpeningNames
 	pr         *api.Presenter
-	people     *desk.Labels
+	people     *view.Labels
 	categories map[category.Code]string
 	kinds      map[string]template.HTML
 }
 
 func newOpeningLabels(pr *api.Presenter, r *kit.Request) openingLabels {
-	x := openingLabels{wish.NewOpeningNames(pr.View), pr, pr.Labels(), map[category.Code]string{},
+	x := openingLabels{years.NewOpeningNames(pr.View), pr, pr.Labels(), map[category.Code]string{},
 		map[string]template.HTML{
 			"member": r.Say("Member"), "category": r.Say("Category"), "fund": r.Say("Fund"),
 			"supplier": r.Say("Supplier"), "bank": r.Say("Bank account"), "cash": r.Say("Cash box"),
@@ -138,7 +139,7 @@ func (x openingLabels) describe(item year.OpeningItem) openingMeaning {
 // all returns all that a sheet can state: bank accounts, categories, and the other accounts by name.
 func (x openingLabels) all() (all []openingMeaning) {
 	s := x.pr.State
-	for _, a := range desk.BankAccounts(s) {
+	for _, a := range accounts.BankAccounts(s) {
 		all = append(all, x.describe(year.OpeningItem{Account: a.ID}))
 	}
 	for _, c := range x.pr.Categories() {
@@ -159,11 +160,11 @@ func (x openingLabels) all() (all []openingMeaning) {
 }
 
 // postedOpening reads the form, and keeps it for the page.
-func postedOpening(v *kit.Request) wish.ProposeOpening {
-	cmd := wish.ProposeOpening{Day: v.Typed("day"), Title: v.Typed("title")}
+func postedOpening(v *kit.Request) years.ProposeOpening {
+	cmd := years.ProposeOpening{Day: v.Typed("day"), Title: v.Typed("title")}
 	for i := 1; v.PostForm.Has("name-" + strconv.Itoa(i)); i++ {
 		typed := func(field string) string { return v.Typed(field + "-" + strconv.Itoa(i)) }
-		l := wish.OpeningLine{Name: typed("name"), Balance: typed("amount"), Shares: typed("shares"),
+		l := years.OpeningLine{Name: typed("name"), Balance: typed("amount"), Shares: typed("shares"),
 			Class: typed("class")}
 		if cmp.Or(l.Name, l.Balance, l.Shares) != "" {
 			cmd.Lines = append(cmd.Lines, l)
@@ -176,7 +177,7 @@ func postedOpening(v *kit.Request) wish.ProposeOpening {
 func readOpeningFile(v *kit.Request) (string, error) {
 	file, layout, err := shared.CarryTable(v)
 	if err == nil {
-		v.Result = wish.ProposeOpening{Table: file, Layout: layout}
+		v.Result = years.ProposeOpening{Table: file, Layout: layout}
 	}
 	return kit.ShowAgain, err
 }

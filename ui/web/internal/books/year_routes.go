@@ -2,8 +2,8 @@ package books
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/years"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -18,7 +18,7 @@ var yearSubject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: yearsPath, Show: showYear},
 		{Path: yearsPath + "/{id}", Show: showYear, Actions: kit.Actions{
-			"sign": signYear, "withdraw": kit.SignForm[wish.WithdrawYearSignature]("year"),
+			"sign": signYear, "withdraw": kit.SignForm[years.WithdrawYearSignature]("year"),
 		}},
 		{Path: openingPath, Show: showOpening, Actions: kit.Actions{
 			"read": readOpeningFile, "edit": editOpening, "look": reviewOpening, "propose": proposeOpening,
@@ -41,8 +41,8 @@ var yearSubject = kit.Subject{
 			{Menu: kit.ManageTab, Path: openingPath, Label: f.Say("Opening balance sheet")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{Tab: kit.ManageTab, Heading: f.Say("Year end"), Action: f.Say("Review the accounts")}
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskSignYear: style, desk.TaskAdoptYear: style}
+		return map[view.TaskKind]kit.TaskStyle{years.TaskSignYear: style, years.TaskAdoptYear: style}
 	},
 }

@@ -13,8 +13,12 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/banking"
+	"coop/node/service/books"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -26,30 +30,30 @@ type oldCoop struct{ webtest.BooksCoop }
 func newOldCoop(t *testing.T) oldCoop {
 	_, ana, others := nodetest.OnRules(t, 2, "Bo", "Chiara")
 	c := oldCoop{webtest.BooksCoop{Ana: ana, Bo: others[0], Chi: others[1]}}
-	c.pass(wish.ProposeBankAccount{Name: "Current"})
+	c.pass(banking.ProposeBankAccount{Name: "Current"})
 	c.decide("office:Bo,auditor", "bylaw:offline-limit/euro=100")
 	return c
 }
 
-func (c oldCoop) do(h *nodetest.House, cmd wish.Command) string {
+func (c oldCoop) do(h *nodetest.House, cmd command.Command) string {
 	return c.Do(h, nodetest.AsEarlierRelease(cmd))
 }
 
 func (c oldCoop) sign(h *nodetest.House, kind string, body any) string {
-	return c.Do(h, wish.Upkeep(func(*wish.Author) ([]wish.Unsigned, error) {
-		return []wish.Unsigned{{Kind: kind, Body: record.MarshalFields(body)}}, nil
+	return c.Do(h, command.Upkeep(func(*command.Author) ([]command.Unsigned, error) {
+		return []command.Unsigned{{Kind: kind, Body: record.MarshalFields(body)}}, nil
 	}))
 }
 
-func (c oldCoop) pass(proposal wish.Command) {
+func (c oldCoop) pass(proposal command.Command) {
 	id := c.do(c.Ana, proposal)
 	for _, h := range []*nodetest.House{c.Ana, c.Bo, c.Chi} {
-		c.Do(h, wish.Vote{Proposal: id, Option: "yes"})
+		c.Do(h, decide.Vote{Proposal: id, Option: "yes"})
 	}
 }
 
 func (c oldCoop) decide(effects ...string) {
-	c.pass(wish.OpenProposal{Title: "Let us", Effects: effects})
+	c.pass(decide.OpenProposal{Title: "Let us", Effects: effects})
 }
 
 // book posts a line of the bank account to the treasury.
@@ -63,18 +67,18 @@ func (c oldCoop) book(cents int64, day time.Time) {
 
 // buyBread has Chiara buy from Ana in a deal.
 func (c oldCoop) buyBread(cents int64) {
-	offer := c.Ana.Does(nodetest.AsEarlierRelease(wish.AddListing{Listing: webtest.ListingCalled("Bread")}))
+	offer := c.Ana.Does(nodetest.AsEarlierRelease(market.AddListing{Listing: webtest.ListingCalled("Bread")}))
 	c.Sync()
 	id := c.sign(c.Chi, deal.KindRequest, deal.RequestBody{
 		Listing: offer, Title: "Bread", With: c.Ana.See().Me.ID, Count: 1, Unit: "euro", Amount: cents,
 	})
-	c.do(c.Ana, wish.AcceptDeal{Deal: id})
-	c.do(c.Chi, wish.ReceiveDeal{Deal: id})
+	c.do(c.Ana, market.AcceptDeal{Deal: id})
+	c.do(c.Chi, market.ReceiveDeal{Deal: id})
 }
 
 func (c oldCoop) auditFirstPeriod() {
 	c.do(c.Ana, endPeriod{})
-	c.do(c.Bo, wish.SignPeriod{Period: "1"})
+	c.do(c.Bo, books.SignPeriod{Period: "1"})
 }
 
 // TestYearKeepsFiguresSignedUnderRules2 books a period's last rent after it has closed.
@@ -89,7 +93,7 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 	c.buyBread(10_00)
 	c.auditFirstPeriod()
 	figures := func() string {
-		return nodetest.Ask(c.Bo, func(v *desk.View) string {
+		return nodetest.Ask(c.Bo, func(v *view.View) string {
 			pr := api.NewPresenter(v, words.Speaker{Language: words.English})
 			p, _ := api.PeriodRoute.Answer(pr, api.IDRequest{ID: "1"})
 			r, _ := api.ReportRoute.Answer(pr, api.ReportRequest{From: "1", To: "1"})
@@ -113,11 +117,11 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 
 	c.decide("dividend:50 euro,1,1,deals")
 	check("after a dividend")
-	c.Confirm(wish.EnterBankLine{Amount: "500", Day: day, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"loans"}}})
-	c.Ana.Refuses(wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals,100,,within-surplus"}},
+	c.Confirm(banking.EnterBankLine{Amount: "500", Day: day, EntryPurpose: banking.EntryPurpose{Categories: &[]string{"loans"}}})
+	c.Ana.Refuses(decide.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals,100,,within-surplus"}},
 		"year/above-surplus")
 	client := api.Direct(api.New(c.Ana.Node, words.English, api.Process{}))
-	more, err := client.Do(t.Context(), wish.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}})
+	more, err := client.Do(t.Context(), decide.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}})
 	if err != nil || len(more.Warnings) != 1 || !strings.Contains(more.Warnings[0].Text, "more than the surplus") {
 		t.Fatalf("its author got %+v and %v", more, err)
 	}
@@ -133,7 +137,7 @@ func TestSignedYearCanBeViewedByAccountingDay(t *testing.T) {
 	c.decide("bylaw:period-first=219901")
 	c.auditFirstPeriod()
 	c.book(8_00, time.Date(2020, time.December, 31, 0, 0, 0, 0, time.UTC))
-	c.Ana.Await("it is confirmed", func(v *desk.View) bool { return v.State.Committed.Bank.Posted.Len() == 1 })
+	c.Ana.Await("it is confirmed", func(v *view.View) bool { return v.State.Committed.Bank.Posted.Len() == 1 })
 	ana := webtest.OpenAsMember(t, c.Ana)
 	webtest.WantText(t, ana.Get("/books?to=1"), "Signed by the auditor Bo", "no confirmed payments", "View by accounting day")
 	webtest.WantText(t, ana.Get("/books/report?year=2020"), "Second view", "Surplus or deficit €0.00 €8.00")

@@ -13,9 +13,15 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/banking"
+	"coop/node/service/debts"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/service/years"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -28,7 +34,7 @@ func newYearCoop(t *testing.T) webtest.BooksCoop {
 	ana := nodetest.FoundWith(t, street, start.FoundAs{
 		Name: "Willow Street", As: "Ana", Device: "laptop", Units: []string{"euro"},
 	})
-	ana.Does(wish.ProposeBankAccount{Name: "Current"})
+	ana.Does(banking.ProposeBankAccount{Name: "Current"})
 	webtest.PassOpen("Current", ana)
 	join := func(who string) *nodetest.House {
 		h := nodetest.Join(t, street, ana.Code(0), who)
@@ -44,10 +50,10 @@ func newYearCoop(t *testing.T) webtest.BooksCoop {
 
 // leaveGaps gives the year 2020 entries that an auditor would ask about.
 func leaveGaps(c webtest.BooksCoop) {
-	c.Confirm(wish.EnterBankLine{Amount: "500", Other: "treasury", Day: "2020-03-01"})
-	c.Confirm(wish.EnterBankLine{Amount: "12", Other: "suspense", Day: "2020-03-02"})
-	c.Do(c.Ana, wish.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
-	c.Do(c.Chi, wish.ClaimExpense{Amount: "8", Note: "Stamps", Day: "2020-12-20"})
+	c.Confirm(banking.EnterBankLine{Amount: "500", Other: "treasury", Day: "2020-03-01"})
+	c.Confirm(banking.EnterBankLine{Amount: "12", Other: "suspense", Day: "2020-03-02"})
+	c.Do(c.Ana, banking.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
+	c.Do(c.Chi, payments.ClaimExpense{Amount: "8", Note: "Stamps", Day: "2020-12-20"})
 }
 
 func TestYearPageListsWhatIsMissing(t *testing.T) {
@@ -91,20 +97,20 @@ func TestYearPageListsUnfinishedBusiness(t *testing.T) {
 	c := newYearCoop(t)
 	c.PayRent("2020-03-01", "100")
 	for id := range c.Ana.See().State.Bank.Bookings.All() {
-		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
+		c.Do(c.Ana, banking.ReverseBookEntry{Entry: id.String()})
 	}
-	c.Do(c.Ana, wish.AddBookEntry{Amount: "40", From: "equipment", To: "depreciation", Day: "2020-12-31"})
-	c.Do(c.Ana, wish.BookInvoice{Party: "Plumber", New: true, Total: "900", Day: "2020-06-01", Category: new("rent")})
+	c.Do(c.Ana, banking.AddBookEntry{Amount: "40", From: "equipment", To: "depreciation", Day: "2020-12-31"})
+	c.Do(c.Ana, orders.BookInvoice{Party: "Plumber", New: true, Total: "900", Day: "2020-06-01", Category: new("rent")})
 	bo := webtest.OpenAsMember(t, c.Bo)
 	webtest.WantText(t, bo.Get("/books/year?year=2020"), "entry of €40.00 needs a second signature",
 		"correction of an entry of €100.00 is not booked", "Plumber")
 
-	var list wish.SupplierFile
+	var list orders.SupplierFile
 	list.File, list.Unit = []byte("supplier,code,name,price\nDairy,milk,Milk,1.00\n"), "euro"
-	c.Do(c.Ana, wish.OpenOrder{SupplierFile: list, Title: "Milk week"})
+	c.Do(c.Ana, orders.OpenOrder{SupplierFile: list, Title: "Milk week"})
 	for o := range c.Ana.See().State.Orders.Active() {
-		c.Do(c.Ana, wish.CloseOrder{Order: o.ID.String()})
-		c.Do(c.Ana, wish.DeliverOrder{Order: o.ID.String()})
+		c.Do(c.Ana, orders.CloseOrder{Order: o.ID.String()})
+		c.Do(c.Ana, orders.DeliverOrder{Order: o.ID.String()})
 	}
 	webtest.WantText(t, bo.Get("/books/year?year="+time.Now().UTC().Format("2006")), "was delivered but is not settled")
 }
@@ -112,12 +118,12 @@ func TestYearPageListsUnfinishedBusiness(t *testing.T) {
 func TestYearInSearchAndCalendar(t *testing.T) {
 	tier.Long(t)
 	c := newYearCoop(t)
-	c.Confirm(wish.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
+	c.Confirm(banking.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
 	for id := range c.Ana.See().State.Bank.Bookings.All() {
-		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
+		c.Do(c.Ana, banking.ReverseBookEntry{Entry: id.String()})
 	}
 	for open := range c.Ana.See().State.Bank.OpenCorrections() {
-		c.Do(c.Chi, wish.ReviewBookEntry{ID: open.ID.String()})
+		c.Do(c.Chi, banking.ReviewBookEntry{ID: open.ID.String()})
 	}
 	webtest.WantText(t, webtest.OpenAsMember(t, c.Bo).Get("/find?q=2020"), "Financial year 2020")
 	for h, want := range map[*nodetest.House]int{c.Ana: 1, c.Bo: 2, c.Chi: 0} {
@@ -138,7 +144,7 @@ func TestYearFromAuditToAdoption(t *testing.T) {
 	stale, _ := webtest.FillForm(t, path, bo.Get(path), "sign", "incomplete", "yes")
 	c.PayRent("2020-12-30", "0.42")
 	webtest.WantText(t, bo.Submit(stale), "have changed since they were checked")
-	c.Confirm(wish.StateBankBalance{Balance: "-120.42", Day: "2020-12-31"})
+	c.Confirm(banking.StateBankBalance{Balance: "-120.42", Day: "2020-12-31"})
 	webtest.WantText(t, bo.Get("/"), "Check and sign the accounts for 2020")
 	webtest.WantText(t, bo.Get(path), "found nothing missing", "Deficit", "€120.42")
 	form, _ := webtest.FillForm(t, path, bo.Get(path), "sign", "note", "<b>All seen")
@@ -148,13 +154,13 @@ func TestYearFromAuditToAdoption(t *testing.T) {
 	const propose = "/decisions/new?what=accounts&year=2020"
 	form, _ = webtest.FillForm(t, propose, ana.Get(propose), "look")
 	webtest.WantText(t, ana.Submit(form), "the accounts for 2020")
-	overtaken := c.Do(c.Ana, wish.OpenProposal{Title: "Accounts", Effects: []string{"accounts:2020"}})
+	overtaken := c.Do(c.Ana, decide.OpenProposal{Title: "Accounts", Effects: []string{"accounts:2020"}})
 
 	c.PayRent("2020-06-01", "10")
 	webtest.WantText(t, bo.Get("/news"), "later entry changed the accounts for 2020")
 	webtest.WantText(t, bo.Get(path), "cancelled that signature", "Awaiting audit")
 	webtest.WantText(t, bo.Get("/decisions/"+overtaken), "Before you vote: the figures for 2020 have changed")
-	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true})
+	c.Do(c.Bo, years.SignYear{Year: "2020", Incomplete: true})
 	passVote(c, "accounts:2020")
 
 	c.PayRent("2020-07-01", "7")
@@ -185,7 +191,7 @@ func yearPages(t *testing.T, ctx context.Context) {
 	}
 	webtest.WantText(t, b.Post("/books/opening", "do", "edit", "day", "2019-12-31", "name-1", "Bo", "amount-1", "20"),
 		"Empty rows change nothing")
-	c.Do(c.Bo, wish.SignYear{Year: "2020", Incomplete: true, Note: "Compared with the statements"})
+	c.Do(c.Bo, years.SignYear{Year: "2020", Incomplete: true, Note: "Compared with the statements"})
 	webtest.CheckPages(t, ctx, b, map[string]string{"year-audited": "/books/year/2020"})
 }
 
@@ -199,14 +205,14 @@ func yearForms(t *testing.T, covered map[string]bool) {
 func TestLeaverIsNotOfferedWhatACorrectionTakesBack(t *testing.T) {
 	tier.Long(t)
 	c := newYearCoop(t)
-	c.Confirm(wish.EnterBankLine{Amount: "20", Other: "Bo", Day: "2020-03-01"})
+	c.Confirm(banking.EnterBankLine{Amount: "20", Other: "Bo", Day: "2020-03-01"})
 	for id := range c.Ana.See().State.Bank.Bookings.All() {
-		c.Do(c.Ana, wish.ReverseBookEntry{Entry: id.String()})
+		c.Do(c.Ana, banking.ReverseBookEntry{Entry: id.String()})
 	}
-	c.Confirm(wish.EnterBankLine{Amount: "60", Other: "Bo", Day: "2020-03-02"})
-	c.Bo.Does(wish.Leave{Coop: "Willow Street"})
-	c.Ana.Await("Bo has left", func(v *desk.View) bool { return len(desk.AllUnpaid(v.State)) > 0 })
-	if all := desk.AllUnpaid(c.Ana.See().State); all[0].Left != -6000 {
+	c.Confirm(banking.EnterBankLine{Amount: "60", Other: "Bo", Day: "2020-03-02"})
+	c.Bo.Does(people.Leave{Coop: "Willow Street"})
+	c.Ana.Await("Bo has left", func(v *view.View) bool { return len(debts.AllUnpaid(v.State)) > 0 })
+	if all := debts.AllUnpaid(c.Ana.See().State); all[0].Left != -6000 {
 		t.Errorf("unpaid: %+v, want 60.00", all)
 	}
 	webtest.WantText(t, webtest.OpenAsMember(t, c.Ana).Get("/books/leavers"), "To be taken back by a correction",
@@ -216,9 +222,9 @@ func TestLeaverIsNotOfferedWhatACorrectionTakesBack(t *testing.T) {
 func TestYearPageShowsWhatMayHaveClearedLater(t *testing.T) {
 	tier.Long(t)
 	c := newYearCoop(t)
-	c.Confirm(wish.EnterBankLine{Amount: "500", Other: "Bo", Day: "2020-03-01"})
+	c.Confirm(banking.EnterBankLine{Amount: "500", Other: "Bo", Day: "2020-03-01"})
 	c.PayRent("2020-12-29", "85")
-	c.Confirm(wish.StateBankBalance{Balance: "415", Day: "2021-01-22"})
+	c.Confirm(banking.StateBankBalance{Balance: "415", Day: "2021-01-22"})
 	webtest.WantText(t, webtest.OpenAsMember(t, c.Bo).Get("/books/year?year=2020"), "ends the year at €415.00",
 		"statement shows €500.00")
 }

@@ -1,7 +1,8 @@
 package computer
 
 import (
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/people"
 )
@@ -12,21 +13,21 @@ var deviceSubject = kit.Subject{
 	Routes:        []kit.Route{{Path: seatMovePath, Show: showSeatMove, Actions: kit.Actions{"": passSeat}}},
 	Tab:           kit.SettingsMenu,
 	NeedsComputer: []string{seatMovePath},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskMoveSeat: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			computer.TaskMoveSeat: {
 				Heading: f.Say("Tellers"), Action: f.Say("Move teller role…"),
 				Path: kit.FixedPath(seatMovePath), First: true,
 			},
-			desk.TaskSignReplacement: {
+			computer.TaskSignReplacement: {
 				Heading: f.Say("Tellers"), Action: f.Say("Add your signature"),
 				Path: kit.FixedPath(replacementPath + "?sign=1"),
 			},
-			desk.TaskDeletePhrase: {
+			computer.TaskDeletePhrase: {
 				Heading: f.Say("Recovery phrase"), Action: f.Say("Delete it here…"),
 				Path: kit.FixedPath("/words/check"),
 			},
-			desk.TaskUpdate: {
+			computer.TaskUpdate: {
 				Heading: f.Say("Update Coop"), Action: f.Say("How to update"),
 				Path: kit.FixedPath(people.ProgramPath),
 			},

@@ -6,13 +6,13 @@ import (
 	"strings"
 
 	"coop/crdt/record"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/tellers"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
-// seatMovePath is the page that takes a teller's role to their new computer, one [desk.SeatStep] at a time.
+// seatMovePath is the page that takes a teller's role to their new computer, one [tellers.SeatStep] at a time.
 const seatMovePath = "/computer/teller"
 
 // seatRow is a device that is or could be a teller.
@@ -44,15 +44,15 @@ func describeSeats(pr *api.Presenter, keys []record.Key) (rows []seatRow) {
 
 // seatMovePage is the data of the page at [seatMovePath].
 type seatMovePage struct {
-	Step        desk.SeatStep // empty if there is nothing to move
+	Step        tellers.SeatStep // empty if there is nothing to move
 	From, To    seatRow
 	Tellers     []seatRow // those to propose or, if there is nothing to move, the current ones
-	Restored    bool      // see [desk.View.Restored]
+	Restored    bool      // see [view.View.Restored]
 	FromRemoved bool      // whether the user has removed the old computer
 	AsksPhrase  bool      // whether passing the role takes a recovery phrase that is not stored here
 	VoteOpen    bool      // whether the members are voting on the tellers
 
-	Replacement replacementForm // for [desk.SeatBlocked]
+	Replacement replacementForm // for [tellers.SeatBlocked]
 	Obstacle    *api.Localized  // why the members cannot sign a replacement, or nil
 }
 
@@ -66,7 +66,7 @@ func (d seatMovePage) ProposalPath() string {
 }
 
 func showSeatMove(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	move := pr.NextSeatMove()
+	move := tellers.NextSeatMove(pr.View)
 	d := seatMovePage{Step: move.Step, Tellers: describeSeats(pr, pr.State.Committed.People.Tellers)}
 	if move.Step != "" {
 		d.From, d.To = describeSeat(pr, move.From), describeSeat(pr, move.To)
@@ -75,12 +75,12 @@ func showSeatMove(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 		d.AsksPhrase = move.From != pr.Device && !pr.Words
 	}
 	switch move.Step {
-	case desk.SeatPropose:
+	case tellers.SeatPropose:
 		d.Tellers = describeSeats(pr, move.Tellers)
 		d.VoteOpen = move.UnderVote
-	case desk.SeatBlocked:
-		d.Replacement = newReplacementForm(pr, pr.AdvisedReplacement())
-		if advice := pr.ReplacementAdvice(); advice.Code != "reseat/sign-others" {
+	case tellers.SeatBlocked:
+		d.Replacement = newReplacementForm(pr, tellers.AdvisedReplacement(pr.View))
+		if advice := tellers.ReplacementAdvice(pr.View); advice.Code != "reseat/sign-others" {
 			d.Obstacle = &pr.Error(advice).Localized
 		}
 	}
@@ -88,7 +88,7 @@ func showSeatMove(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func passSeat(v *kit.Request) (string, error) {
-	_, err := v.Do(wish.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
+	_, err := v.Do(computer.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
 	return "", err
 }
 
@@ -100,8 +100,10 @@ type replacementForm struct {
 
 // newReplacementForm leaves out the user's own computer if that is the one to replace.
 func newReplacementForm(pr *api.Presenter, advised []record.Key) replacementForm {
-	missed, _ := pr.MissedComputer()
-	keys := slices.DeleteFunc(pr.ReplacementCandidates(advised), func(key record.Key) bool { return key == missed.Key })
+	missed, _ := tellers.MissedComputer(pr.View)
+	keys := slices.DeleteFunc(tellers.ReplacementCandidates(pr.View, advised), func(key record.Key) bool {
+		return key == missed.Key
+	})
 	form := replacementForm{
 		Candidates: describeSeats(pr, keys),
 		AsksPhrase: !pr.Words && !pr.State.Committed.People.Devices.Has(pr.Device),

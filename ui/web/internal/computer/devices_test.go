@@ -16,9 +16,14 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/messages"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -27,7 +32,7 @@ import (
 func awaitPeers(street *nodetest.Street, all ...*nodetest.House) {
 	street.Meet(all...)
 	for _, h := range all {
-		h.Await("its peers", func(v *desk.View) bool {
+		h.Await("its peers", func(v *view.View) bool {
 			live := 0
 			for _, p := range v.Peers {
 				if p.Live {
@@ -40,7 +45,7 @@ func awaitPeers(street *nodetest.Street, all ...*nodetest.House) {
 }
 
 func awaitConfirmed(h *nodetest.House) {
-	h.Await("confirmation", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
+	h.Await("confirmation", func(v *view.View) bool { return len(v.State.Pending) == 0 })
 }
 
 func awaitTellers(h *nodetest.House, want ...*nodetest.House) {
@@ -48,7 +53,7 @@ func awaitTellers(h *nodetest.House, want ...*nodetest.House) {
 	for _, teller := range want {
 		keys = append(keys, teller.See().Device)
 	}
-	h.Await("the tellers", func(v *desk.View) bool { return slices.Equal(v.State.Committed.People.Tellers, keys) })
+	h.Await("the tellers", func(v *view.View) bool { return slices.Equal(v.State.Committed.People.Tellers, keys) })
 }
 
 // addComputer adds a device with an invitation that its owner's first computer approves.
@@ -67,8 +72,8 @@ func TestOwnDevicesAreNotTheCoop(t *testing.T) {
 	webtest.WantNoText(t, webtest.OpenAsMember(t, laptop).Get("/"), "Write down your recovery phrase")
 
 	street.Part(ana)
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
-	bo.Await("the laptop's copy", func(*desk.View) bool { return len(nodetest.Ask(bo, (*desk.View).Kept)) == 0 })
+	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	bo.Await("the laptop's copy", func(*view.View) bool { return len(nodetest.Ask(bo, peers.Kept)) == 0 })
 	page := webtest.OpenAsMember(t, bo).Get("/offers")
 	if !strings.Contains(page, "Not delivered yet") || strings.Contains(page, "Up to date") {
 		t.Error("the status takes Bo's laptop for another member")
@@ -82,8 +87,8 @@ func TestRemovedComputerCanDeleteTheCoop(t *testing.T) {
 	b := webtest.OpenAsMember(t, desktop)
 	removed := false
 	b.Server.Attach(b.Node, api.Process{Down: func() {}, Remove: func() { removed = true }})
-	laptop.Does(wish.RevokeDevice{Device: desktop.See().Device.String()})
-	desktop.Await("its removal", func(v *desk.View) bool { return v.Broken != nil })
+	laptop.Does(computer.RevokeDevice{Device: desktop.See().Device.String()})
+	desktop.Await("its removal", func(v *view.View) bool { return v.Broken != nil })
 
 	page := b.Get("/remove")
 	webtest.WantText(t, page, "Your recovery phrase will be deleted too", "I understand what will be lost")
@@ -108,7 +113,7 @@ func afterLosingTheTeller(t *testing.T) (ana, bo *nodetest.House) {
 	street, laptop, others := nodetest.Willow(t, true, "Bo")
 	ana, bo = restoreOnNewComputer(t, street, laptop), others[0]
 	awaitPeers(street, ana, bo)
-	bo.Await("Ana's new computer", func(v *desk.View) bool { return len(v.State.Pending) > 0 })
+	bo.Await("Ana's new computer", func(v *view.View) bool { return len(v.State.Pending) > 0 })
 	bo.Sleep(time.Minute) // long enough to give up on the laptop
 	return ana, bo
 }
@@ -150,7 +155,7 @@ func TestSeatGoesOnlyToTheDeviceShown(t *testing.T) {
 	street.Part(laptop)
 	street.Part(others[0])
 	awaitPeers(street, ana, bo)
-	ana.Does(wish.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
+	ana.Does(payments.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
 	ana.Sleep(time.Minute)
 	a := webtest.OpenAsMember(t, ana)
 	describe := func(key record.Key) string {
@@ -165,7 +170,7 @@ func TestSeatGoesOnlyToTheDeviceShown(t *testing.T) {
 			t.Fatalf("%s offers %v, want %d computers", path, boxes, want)
 		}
 		for _, box := range boxes {
-			signed, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{box.value}, Again: true})
+			signed, err := ana.ForceChange(t.Context(), tellers.ReplaceTellers{Tellers: []string{box.value}, Again: true})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -179,8 +184,8 @@ func TestSeatGoesOnlyToTheDeviceShown(t *testing.T) {
 	}
 	for _, h := range []*nodetest.House{laptop, ana, others[0], bo} {
 		key := h.See().Device
-		typed := desk.TypedSeat(ana.See().State, key)
-		signed, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{typed}, Again: true})
+		typed := view.TypedSeat(ana.See().State, key)
+		signed, err := ana.ForceChange(t.Context(), tellers.ReplaceTellers{Tellers: []string{typed}, Again: true})
 		if err != nil || signed.Tellers[0] != key {
 			t.Errorf("advice to type %s for %s seats %v, %v", typed, describe(key), signed.Tellers, err)
 		}
@@ -196,11 +201,11 @@ func TestNameAloneNeverProposesAnAbandonedComputer(t *testing.T) {
 	street, laptop, _ := nodetest.Willow(t, true)
 	ana := addComputer(t, street, laptop, "desk")
 	street.Part(laptop)
-	ana.Await("alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
+	ana.Await("alone", func(v *view.View) bool { return len(v.Peers) == 0 })
 	ana.Sleep(24 * time.Hour)
-	ana.Does(wish.OpenProposal{Title: "Tellers", Effects: []string{"tellers:Ana"}})
+	ana.Does(decide.OpenProposal{Title: "Tellers", Effects: []string{"tellers:Ana"}})
 	ana.Sleep(40 * 24 * time.Hour)
-	ana.Refuses(wish.OpenProposal{Title: "Again", Effects: []string{"tellers:Ana"}}, "seat/which")
+	ana.Refuses(decide.OpenProposal{Title: "Again", Effects: []string{"tellers:Ana"}}, "seat/which")
 }
 
 // TestSeatFollowsToARestoredComputer goes from the loss of the only teller to the new computer confirming alone.
@@ -220,7 +225,7 @@ func TestSeatFollowsToARestoredComputer(t *testing.T) {
 	webtest.WantText(t, b.Post("/sync/others", "do", "look", "text", wrapped), "Signed by Ana")
 	webtest.WantText(t, b.Post("/sync/others", "do", "sign", "text", text), "Tellers replaced")
 	awaitTellers(ana, bo)
-	ana.Await("the deletion of the phrase", func(v *desk.View) bool { return !v.Words })
+	ana.Await("the deletion of the phrase", func(v *view.View) bool { return !v.Words })
 	webtest.WantNoText(t, b.Get("/"), "has set up a new computer")
 
 	webtest.WantText(t, a.Get("/"), "A vote can give the role to this one")
@@ -240,14 +245,14 @@ func TestPhoneStandsInForTheOnlyComputer(t *testing.T) {
 	street, laptop, _ := nodetest.Willow(t, true)
 	bo := nodetest.JoinByPhone(t, street, laptop.Code(0), "Bo")
 	street.Meet(laptop, bo)
-	bo.Await("announced", func(*desk.View) bool {
-		return nodetest.Ask(bo, func(v *desk.View) bool { return nodetest.Joined(v) && v.Coop.IsPhone(v.Device) })
+	bo.Await("announced", func(*view.View) bool {
+		return nodetest.Ask(bo, func(v *view.View) bool { return nodetest.Joined(v) && v.Coop.IsPhone(v.Device) })
 	})
 	nodetest.Decide([]string{"members:Bo"}, laptop)
 	nodetest.AwaitSame(laptop, bo)
 	ana := restoreOnNewComputer(t, street, laptop)
 	awaitPeers(street, ana, bo)
-	if _, err := ana.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}}); err != nil {
+	if _, err := ana.ForceChange(t.Context(), tellers.ReplaceTellers{Tellers: []string{"Bo"}}); err != nil {
 		t.Errorf("the advised command is refused: %v", err)
 	}
 	text := signAsSuggested(t, webtest.OpenAsMember(t, ana))
@@ -274,7 +279,7 @@ func TestUnconfirmedComputerAsksForThePhraseToSign(t *testing.T) {
 func addWithPhrase(t *testing.T) (street *nodetest.Street, laptop, added, bo *nodetest.House, phrase string) {
 	street, laptop, others := nodetest.Willow(t, true, "Bo")
 	bo, phrase = others[0], laptop.Phrase()
-	bo.Does(wish.SendMessage{To: "Ana", Text: "The key is under the pot"})
+	bo.Does(messages.SendMessage{To: "Ana", Text: "The key is under the pot"})
 	nodetest.AwaitSame(laptop, bo)
 	if err := laptop.ForgetWords(t.Context(), ""); err != nil {
 		t.Fatal(err)
@@ -289,7 +294,7 @@ func addWithPhrase(t *testing.T) (street *nodetest.Street, laptop, added, bo *no
 	}
 	added = nodetest.JoinWith(t, street, start.JoinAs{Code: code, As: "kitchen", Words: phrase, PhraseOnLoan: true})
 	street.Meet(laptop, bo, added)
-	added.Await("the deletion of the phrase", func(v *desk.View) bool { return nodetest.Joined(v) && !v.Words })
+	added.Await("the deletion of the phrase", func(v *view.View) bool { return nodetest.Joined(v) && !v.Words })
 	nodetest.AwaitSame(laptop, bo, added)
 	return street, laptop, added, bo, phrase
 }
@@ -304,7 +309,7 @@ func TestAddedComputerIsNoLoss(t *testing.T) {
 	webtest.WantNoText(t, webtest.OpenAsMember(t, bo).Get("/"), "was added")
 	street.Part(laptop)
 	added.Reopen()
-	added.Does(wish.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
+	added.Does(payments.Pay{Who: "Bo", Amount: "1", Unit: "hour"})
 	added.Sleep(time.Hour)
 	a := webtest.OpenAsMember(t, added)
 	home := a.Get("/")
@@ -337,14 +342,14 @@ func TestDeletedPhraseIsAskedForAgain(t *testing.T) {
 // TestRestoredComputerKeepsItsMessagesWithoutThePhrase has nobody but the restored computer pass the keys on.
 func TestRestoredComputerKeepsItsMessagesWithoutThePhrase(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
-	others[1].Does(wish.SendMessage{To: "Bo", Text: "The key is under the pot"})
+	others[1].Does(messages.SendMessage{To: "Bo", Text: "The key is under the pot"})
 	nodetest.AwaitSame(ana, others[0], others[1])
 	street.Part(others[1])
 	bo := restoreOnNewComputer(t, street, others[0])
 	b := webtest.OpenAsMember(t, bo)
 	webtest.WantText(t, b.Get("/"), "Coop deletes it once this device is confirmed")
 	street.Meet(ana, bo)
-	bo.Await("the deletion of the phrase", func(v *desk.View) bool { return !v.Words })
+	bo.Await("the deletion of the phrase", func(v *view.View) bool { return !v.Words })
 	bo.Reopen()
 	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/messages/"+webtest.IDOf(others[1])), "The key is under the pot")
 }
@@ -393,7 +398,7 @@ func TestRestoredTellerConfirmsPaymentsAgainInABrowser(t *testing.T) {
 	tier.Long(t)
 	ctx := webtest.Chromium(t)
 	ana, bo := afterLosingTheTeller(t)
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
 	tab := webtest.OpenTab(t, ctx, ana)
 	tab.Click("Move teller role")
 	tab.Click("Sign the replacement")

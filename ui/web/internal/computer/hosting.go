@@ -3,7 +3,7 @@ package computer
 import (
 	"html"
 
-	"coop/node/wish"
+	"coop/node/service/computer"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -36,7 +36,7 @@ func connectHost(v *kit.Request) (string, error) {
 }
 
 func addHost(v *kit.Request) (string, error) {
-	cmd := wish.AddHost{
+	cmd := computer.AddHost{
 		Name: v.Typed("found"), Device: v.Typed("device"), Teller: v.Typed("teller") != "", App: v.Typed("app") != "",
 		Title: html.UnescapeString(string(v.Say("Set up the always-on node"))),
 	}
@@ -45,5 +45,5 @@ func addHost(v *kit.Request) (string, error) {
 
 func removeHost(v *kit.Request) (string, error) {
 	title := html.UnescapeString(string(v.Say("Remove the always-on node")))
-	return v.SignAndOpen("/decisions/", wish.RemoveHost{Title: title})
+	return v.SignAndOpen("/decisions/", computer.RemoveHost{Title: title})
 }

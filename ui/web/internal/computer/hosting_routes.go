@@ -1,7 +1,8 @@
 package computer
 
 import (
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -21,13 +22,13 @@ var hostingSubject = kit.Subject{
 		"host": {"domain"}, "host/few-computers": {"teller"},
 	},
 	NeedsComputer: []string{hostPath + " look", hostPath + " add"},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskCheckApp: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{computer.TaskCheckApp: {
 			Heading: f.Say("Check the phone app"), Action: f.Say("See what to do"),
 			Path: kit.FixedPath(hostPath),
-		}, desk.TaskFixHost: {
+		}, computer.TaskFixHost: {
 			Heading: f.Say("Always-on node"), Action: f.Say("See what to do"), Path: kit.FixedPath(hostPath),
-		}, desk.TaskExpelHost: {
+		}, computer.TaskExpelHost: {
 			Heading: f.Say("Always-on node"), Action: f.Say("Propose ending its access"),
 			Path: func(t api.Task) string { return "/decisions/new?what=expel&who=" + t.People[0].ID.String() },
 		}}

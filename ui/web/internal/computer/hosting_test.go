@@ -12,7 +12,8 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/health"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -108,7 +109,7 @@ func TestHostIsAddedReplacedAndRemoved(t *testing.T) {
 		t.Error("the proposal names a power that it does not give")
 	}
 	c.pass(t)
-	c.Refuses(wish.AddHost{Name: "coop.test", Device: c.pi.See().Device.String()}, "host/unchanged")
+	c.Refuses(computer.AddHost{Name: "coop.test", Device: c.pi.See().Device.String()}, "host/unchanged")
 	webtest.WantText(t, c.add(t, "teller", "1", "app", "1"), "As a teller", "undo confirmed payments", "takes their keys")
 	c.pass(t)
 	webtest.WantText(t, c.Get(hostPage), "Connected to coop.test", "As a teller")
@@ -126,7 +127,7 @@ func TestHostIsAddedReplacedAndRemoved(t *testing.T) {
 	if home := c.Get("/"); !strings.Contains(home, "what=expel&amp;who="+old.String()) {
 		t.Errorf("Home does not offer to expel the old machine: %s", webtest.MainText(home))
 	}
-	c.Does(wish.OpenProposal{Title: "The old one", Effects: []string{"expel:Pi"}})
+	c.Does(decide.OpenProposal{Title: "The old one", Effects: []string{"expel:Pi"}})
 	c.pass(t)
 
 	c.Post(hostPage, "do", "remove")
@@ -134,14 +135,14 @@ func TestHostIsAddedReplacedAndRemoved(t *testing.T) {
 	if people := c.See().State.People; len(people.Tellers) != 2 || people.Bylaws.AppLink("") != "" {
 		t.Error("the node keeps a role")
 	}
-	c.Refuses(wish.RemoveHost{}, "host/none")
+	c.Refuses(computer.RemoveHost{}, "host/none")
 }
 
 func TestHostAsOnlyTeller(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Pi")
-	ana.Refuses(wish.AddHost{Name: "coop.test", Device: "x"}, "host/not-invited")
-	ana.Refuses(wish.AddHost{Name: "coop.test", Device: others[0].See().Device.String(), Teller: true}, "host/few-computers")
-	id := ana.Does(wish.OpenProposal{Title: "Nothing much", Effects: []string{"archive:Pi", "tellers:Pi"}})
+	ana.Refuses(computer.AddHost{Name: "coop.test", Device: "x"}, "host/not-invited")
+	ana.Refuses(computer.AddHost{Name: "coop.test", Device: others[0].See().Device.String(), Teller: true}, "host/few-computers")
+	id := ana.Does(decide.OpenProposal{Title: "Nothing much", Effects: []string{"archive:Pi", "tellers:Pi"}})
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/decisions/"+id.String()), "choose who wins a draw")
 }
 
@@ -166,13 +167,13 @@ func TestAdminsAreToldWhatFailsOnTheHost(t *testing.T) {
 	user := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, user.Get("/"), "has not been renewed", "free disk space")
 	webtest.WantText(t, user.Get(hostPage), "port 443 is open", "Free some space")
-	if faults := others[0].See().HostFaults(); faults != nil {
+	if faults := computer.HostFaults(others[0].See()); faults != nil {
 		t.Errorf("a guest is told %v", faults)
 	}
 }
 
 func TestReminderLinksLeadToTheirSubject(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false)
-	user, id := webtest.OpenAsMember(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"})
+	user, id := webtest.OpenAsMember(t, ana), ana.Does(decide.OpenProposal{Title: "A bell"})
 	webtest.WantText(t, user.Get("/news?about="+id.String()), "A bell", "Withdraw")
 }

@@ -11,8 +11,10 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/keys"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -88,15 +90,15 @@ func TestLostDevicePageLeadsThroughItsSteps(t *testing.T) {
 func TestSparePhraseKeepsAuthorship(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	spare, id := start.NewWords(), others[0].See().Me.ID
-	others[0].Does(wish.NameSpare{Spare: spare})
+	others[0].Does(computer.NameSpare{Spare: spare})
 	nodetest.AwaitSame(ana, others[0])
 	others[0].Close()
 	bo := nodetest.JoinWith(t, street, start.JoinAs{Code: ana.RecoveryCode("Bo"), As: "Bo", Spare: spare})
 	street.Meet(ana, bo)
 	bo.Await("he is in", nodetest.Joined)
 	eggs, _ := bo.Offers("Eggs")
-	bo.Does(wish.Comment{About: eggs.String(), Text: "Fresh"})
-	draft := bo.Does(wish.DraftProposal{Title: "Rota", Text: "Mondays"})
+	bo.Does(market.Comment{About: eggs.String(), Text: "Fresh"})
+	draft := bo.Does(decide.DraftProposal{Title: "Rota", Text: "Mondays"})
 	b, named := webtest.OpenAsMember(t, bo), regexp.MustCompile(`href="/people/([a-z2-7]{52})`)
 	pages := b.Get("/offers/"+eggs.String()) + b.Get("/drafts/"+draft.String()+"/history") + b.Get("/decisions")
 	for _, m := range named.FindAllStringSubmatch(pages, -1) {

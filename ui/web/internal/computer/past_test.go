@@ -9,7 +9,11 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/service/work"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -17,8 +21,8 @@ import (
 func otherAuditFile(t *testing.T) string {
 	chi := nodetest.Found(t, nodetest.NewStreet(), "Chi")
 	chi.Offers("Bread")
-	chi.Does(wish.Vote{Proposal: chi.Does(wish.OpenProposal{Title: "Roof"}).String(), Option: "yes"})
-	chi.Does(wish.Pay{Who: "treasury", Amount: "2", Unit: "hour", Note: "Jam"})
+	chi.Does(decide.Vote{Proposal: chi.Does(decide.OpenProposal{Title: "Roof"}).String(), Option: "yes"})
+	chi.Does(payments.Pay{Who: "treasury", Amount: "2", Unit: "hour", Note: "Jam"})
 	return webtest.OpenAsMember(t, chi).Get("/treasury?save=1")
 }
 
@@ -46,9 +50,9 @@ func TestHistoryIsImportedUnlessForged(t *testing.T) {
 // TestPastShowsOtherSubjects checks that the page has the tables of an imported history, with members' text as text.
 func TestPastShowsOtherSubjects(t *testing.T) {
 	chi := nodetest.Found(t, nodetest.NewStreet(), "Chi", "euro")
-	chi.Does(wish.StockShelf{Items: []wish.ShelfItem{{Name: "<b>Oil</b>", Price: "1200.50", Add: "6"}}})
-	chi.Does(wish.OpenShift{Title: "Unload the van", Start: "2099-01-05 16:00", End: "18:00"})
-	chi.Does(wish.SaveProfile{Bio: new("I mend *bicycles*")})
+	chi.Does(orders.StockShelf{Items: []orders.ShelfItem{{Name: "<b>Oil</b>", Price: "1200.50", Add: "6"}}})
+	chi.Does(work.OpenShift{Title: "Unload the van", Start: "2099-01-05 16:00", End: "18:00"})
+	chi.Does(people.SaveProfile{Bio: new("I mend *bicycles*")})
 	a := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	id := webtest.HiddenValue(uploadHistory(a, http.StatusOK, webtest.OpenAsMember(t, chi).Get("/treasury?save=1")), "id")
 	page := a.Post("/computer/past", "do", "read", "id", id)

@@ -6,7 +6,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -28,22 +28,22 @@ func TestOutboxSignsNoYesUnderAResultThatWasNotSeen(t *testing.T) {
 	nodetest.Decide([]string{
 		"members:Cy,Eve", "office:Ana,board", "office:Bo,board", "office:Cy,board", "office:Eve,board",
 	}, c.ana, c.bo)
-	meeting := c.ana.Does(wish.CallMeeting{
+	meeting := c.ana.Does(decide.CallMeeting{
 		Title: "Monthly", Board: "Board", Agenda: "Fridge", Secretary: "Cy",
 		Start: c.ana.Now().Local().Add(-10 * time.Minute).Format("2006-01-02 15:04"),
 	})
-	c.poll = c.ana.Does(wish.OpenProposal{
+	c.poll = c.ana.Does(decide.OpenProposal{
 		Title: "Fridge", Meeting: meeting.String(), Effects: []string{"budget:anyone,490 euro,Fridge"},
 	})
 	nodetest.AwaitSame(c.ana, c.bo, officers[1])
 	c.reopen()
 	webtest.WantText(t, c.vote("yes"), notSentYet)
-	var votes []wish.DirectorVote
+	var votes []decide.DirectorVote
 	for _, name := range []string{"Ana", "Cy", "Eve"} {
-		votes = append(votes, wish.DirectorVote{Director: name, Choices: []string{"yes"}})
+		votes = append(votes, decide.DirectorVote{Director: name, Choices: []string{"yes"}})
 	}
 	for _, officer := range officers {
-		officer.Does(wish.ConcludeItem{Proposal: c.poll.String(), Room: &wish.BoardVotes{Votes: votes}})
+		officer.Does(decide.ConcludeItem{Proposal: c.poll.String(), Room: &decide.BoardVotes{Votes: votes}})
 		nodetest.AwaitSame(officers...)
 	}
 	c.connect()

@@ -14,9 +14,11 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/rollback"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 )
@@ -35,9 +37,9 @@ type outboxCoop struct {
 func newOutboxCoop(t *testing.T) *outboxCoop {
 	c := &outboxCoop{t: t}
 	c.street, c.ana, c.bo = shopWithPhone(t)
-	c.poll = c.ana.Does(wish.OpenProposal{Title: "A bell", Text: "A small one.", Days: 7})
+	c.poll = c.ana.Does(decide.OpenProposal{Title: "A bell", Text: "A small one.", Days: 7})
 	closes := c.ana.Now().AddDate(0, 0, 7).Format("2006-01-02 15:04")
-	c.ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList), Title: "Week 20", Closes: closes})
+	c.ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList), Title: "Week 20", Closes: closes})
 	c.order = webtest.LatestOrder(c.ana).ID
 	nodetest.AwaitSame(c.ana, c.bo)
 	return c
@@ -66,9 +68,9 @@ func (c *outboxCoop) connect() {
 }
 
 func (c *outboxCoop) awaitCheck() {
-	c.bo.Await("the end of the check", func(v *desk.View) bool { return v.Broken == nil })
-	c.bo.Await("the outbox", func(*desk.View) bool {
-		return !nodetest.Ask(c.bo, func(*desk.View) bool { return c.bo.Outbox.Waits() })
+	c.bo.Await("the end of the check", func(v *view.View) bool { return v.Broken == nil })
+	c.bo.Await("the outbox", func(*view.View) bool {
+		return !nodetest.Ask(c.bo, func(*view.View) bool { return c.bo.Outbox.Waits() })
 	})
 }
 
@@ -235,7 +237,7 @@ func TestOutboxTakesFormsTwiceAndFromTwoTabs(t *testing.T) {
 
 func TestUndoneBasketLeavesTheOutbox(t *testing.T) {
 	c := newOutboxCoop(t)
-	c.bo.Does(wish.FillBasket{Order: c.order.String(), Lines: []wish.BasketLine{{Code: "flour", Count: "1"}}})
+	c.bo.Does(orders.FillBasket{Order: c.order.String(), Lines: []orders.BasketLine{{Code: "flour", Count: "1"}}})
 	c.reopen()
 	webtest.WantText(t, c.save("n:flour", "2"), notSentYet)
 	c.save("n:flour", "1")
@@ -247,7 +249,7 @@ func TestOutboxAsksAgainAfterPricesChange(t *testing.T) {
 	c.reopen()
 	c.save("n:flour", "2")
 	stale := c.form(c.orderPage()+"?view=all", "save", "n:juice", "1")
-	c.ana.Does(wish.ChangeOrderPrices{Order: c.order.String(), Prices: []wish.ArticlePrice{{Code: "flour", Net: "1.55"}}})
+	c.ana.Does(orders.ChangeOrderPrices{Order: c.order.String(), Prices: []orders.ArticlePrice{{Code: "flour", Net: "1.55"}}})
 	c.connect()
 	c.wantBasket(c.bo, nil)
 	const why = "Prices or articles have changed since you saved your basket"
@@ -269,18 +271,18 @@ func TestOutboxIgnoresPricesOfOtherArticles(t *testing.T) {
 	c := newOutboxCoop(t)
 	c.reopen()
 	c.save("n:flour", "2")
-	c.ana.Does(wish.ChangeOrderPrices{Order: c.order.String(), Prices: []wish.ArticlePrice{{Code: "juice", Net: "2"}}})
+	c.ana.Does(orders.ChangeOrderPrices{Order: c.order.String(), Prices: []orders.ArticlePrice{{Code: "juice", Net: "2"}}})
 	c.connect()
 	c.wantBasket(c.bo, quantities{"flour": 2})
 }
 
 func TestOutboxAsksAgainAfterAnAmendment(t *testing.T) {
 	c := newOutboxCoop(t)
-	amendment := c.bo.Does(wish.ProposeAmendment{Proposal: c.poll.String(), Text: "A large one."})
+	amendment := c.bo.Does(decide.ProposeAmendment{Proposal: c.poll.String(), Text: "A large one."})
 	nodetest.AwaitSame(c.ana, c.bo)
 	c.reopen()
 	c.vote("yes")
-	c.ana.Does(wish.AcceptAmendment{Amendment: amendment.String()})
+	c.ana.Does(decide.AcceptAmendment{Amendment: amendment.String()})
 	c.connect()
 	c.wantVotes()
 	webtest.WantText(t, c.phone.Get("/"), "Your vote did not count", "The proposal has changed since you voted")
@@ -293,7 +295,7 @@ func TestOutboxAsksAgainAfterAnAmendment(t *testing.T) {
 // TestWaitingConsentNoticesAnAmendment sends a consent that the outbox does not take, and whose wait brings other terms.
 func TestWaitingConsentNoticesAnAmendment(t *testing.T) {
 	c := newOutboxCoop(t)
-	amendment := c.bo.Does(wish.ProposeAmendment{Proposal: c.poll.String(), Text: "A large one."})
+	amendment := c.bo.Does(decide.ProposeAmendment{Proposal: c.poll.String(), Text: "A large one."})
 	nodetest.AwaitSame(c.ana, c.bo)
 	c.reopen()
 	support, answer := c.form(c.pollPage(), "vote"), make(chan string, 1)
@@ -302,7 +304,7 @@ func TestWaitingConsentNoticesAnAmendment(t *testing.T) {
 		defer close(answer)
 		answer <- c.phone.Submit(support)
 	}()
-	c.ana.Does(wish.AcceptAmendment{Amendment: amendment.String()})
+	c.ana.Does(decide.AcceptAmendment{Amendment: amendment.String()})
 	c.phone.Get("/") // gives the form time to arrive
 	c.connect()
 	webtest.WantText(t, <-answer, "has changed since the page was loaded")
@@ -315,7 +317,7 @@ func TestOutboxYieldsToAnotherDevice(t *testing.T) {
 	c.vote("abstain")
 	c.save("n:flour", "2")
 	laptop.Votes(c.poll, proposal.Yes)
-	laptop.Does(wish.FillBasket{Order: c.order.String(), Lines: []wish.BasketLine{{Code: "flour", Count: "5"}}})
+	laptop.Does(orders.FillBasket{Order: c.order.String(), Lines: []orders.BasketLine{{Code: "flour", Count: "5"}}})
 	nodetest.AwaitSame(c.ana, laptop)
 	c.connect()
 	c.wantVotes(proposal.Yes)
@@ -361,7 +363,7 @@ func TestOutboxSignsNothingAfterTheDeadline(t *testing.T) {
 
 func TestOutboxKeepsAHelpersBasketsApart(t *testing.T) {
 	c := newOutboxCoop(t)
-	c.ana.Does(wish.AddHelper{Helper: "Bo"})
+	c.ana.Does(people.AddHelper{Helper: "Bo"})
 	nodetest.AwaitSame(c.ana, c.bo)
 	c.reopen()
 	c.save("n:flour", "2")
@@ -378,16 +380,16 @@ func TestOutboxNeverKeepsASecretBallot(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee", "Eli")
 	all := append([]*nodetest.House{ana}, others...)
 	nodetest.Decide([]string{"trustees:Ana,Dee,Eli"}, all...)
-	ana.Await("the keys", func(v *desk.View) bool {
+	ana.Await("the keys", func(v *view.View) bool {
 		return v.State.Committed.Proposals.ReadyKeys() == proposal.StockedKeys
 	})
 	c := &outboxCoop{t: t, street: street, ana: ana, bo: others[0]}
-	c.poll = ana.Does(wish.OpenProposal{Title: "A bell", Secret: true})
+	c.poll = ana.Does(decide.OpenProposal{Title: "A bell", Secret: true})
 	nodetest.AwaitSame(all...)
-	c.bo.Does(wish.SupportProposal{Proposal: c.poll.String()})
+	c.bo.Does(decide.SupportProposal{Proposal: c.poll.String()})
 	nodetest.AwaitSame(all...)
 	c.reopen()
-	ballot := wish.CastBallot{Proposal: c.poll.String(), Choices: []string{"yes"}}
+	ballot := decide.CastBallot{Proposal: c.poll.String(), Choices: []string{"yes"}}
 	if kept, err := c.bo.Outbox.Keep(t.Context(), "", ballot, ""); kept || err != nil {
 		t.Errorf("keeping a secret ballot returns %v, %v", kept, err)
 	}

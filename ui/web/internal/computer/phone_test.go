@@ -22,9 +22,11 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web"
 	"coop/ui/web/internal/shared"
@@ -149,10 +151,10 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 	tier.Long(t)
 	street, ana, bo := shopWithPhone(t)
 	poster := ana.Code(0)
-	poll := ana.Does(wish.OpenProposal{Title: "A bell"})
+	poll := ana.Does(decide.OpenProposal{Title: "A bell"})
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
-	bo.Await("being alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
+	bo.Await("being alone", func(v *view.View) bool { return len(v.Peers) == 0 })
 	b := onPhone(t, bo)
 	const notice = "1 change has not been delivered yet"
 	for _, page := range []string{
@@ -168,7 +170,7 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 	other := nodetest.Found(t, nodetest.NewStreet(), "Zed")
 	webtest.WantText(t, b.PostExpecting("/sync/connect", http.StatusConflict, "code", other.Code(0)), "belongs to another co-op")
 	webtest.WantText(t, b.Post("/sync/connect", "code", poster), "Connected to your co-op")
-	bo.Await("the vote being sent", func(*desk.View) bool { return len(nodetest.Ask(bo, (*desk.View).Kept)) == 0 })
+	bo.Await("the vote being sent", func(*view.View) bool { return len(nodetest.Ask(bo, peers.Kept)) == 0 })
 	if header := b.Get("/sync/header"); strings.Contains(header, `class="unsent`) {
 		t.Errorf("the notice stays after the vote was sent:\n%s", header)
 	}
@@ -199,8 +201,8 @@ func TestPhoneLinksToNothingForComputers(t *testing.T) {
 	second := nodetest.JoinByPhone(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, second)
 	key := second.Await("joined", nodetest.Joined).Device
-	ana.Await("the announcement", func(*desk.View) bool {
-		return nodetest.Ask(ana, func(v *desk.View) bool { return v.Coop.IsPhone(key) })
+	ana.Await("the announcement", func(*view.View) bool {
+		return nodetest.Ask(ana, func(v *view.View) bool { return v.Coop.IsPhone(key) })
 	})
 	a := webtest.OpenAsMember(t, ana)
 	if strings.Contains(a.Get("/settings"), "Use as teller") ||
@@ -270,11 +272,11 @@ func phonePages(t *testing.T, ctx context.Context) {
 		map[string]string{"wait": "/wait"})
 
 	webtest.StockShelf(ana)
-	poll := ana.Does(wish.OpenProposal{Title: "Open on Saturdays", Text: "From 10 to 2, for three months."})
+	poll := ana.Does(decide.OpenProposal{Title: "Open on Saturdays", Text: "From 10 to 2, for three months."})
 	order := webtest.OpenMillOrder(webtest.MillList, ana, bo)
 	street.Part(bo)
-	bo.Await("being alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
-	bo.Does(wish.Pay{Who: "Ana", Amount: "2", Unit: "euro"})
+	bo.Await("being alone", func(v *view.View) bool { return len(v.Peers) == 0 })
+	bo.Does(payments.Pay{Who: "Ana", Amount: "2", Unit: "euro"})
 	b := onPhone(t, bo)
 	fitsThumb(t, ctx, b, map[string]string{
 		"home": "/", "vote": "/decisions/" + poll.String(), "basket": "/orders/" + order, "shop": "/shop",

@@ -8,9 +8,10 @@ import (
 
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 )
@@ -33,7 +34,7 @@ func TestHomeSaysThatABasketCameTooLate(t *testing.T) {
 	c.leave()
 	c.save("n:flour", "2")
 	c.save("n:flour", "3")
-	c.ana.Does(wish.CloseOrder{Order: c.order.String()})
+	c.ana.Does(orders.CloseOrder{Order: c.order.String()})
 	c.comeBack()
 	home := c.phone.Get("/")
 	webtest.WantText(t, home, `Your change to the basket for "Week 20" did not count`, "after the order had closed")
@@ -80,14 +81,14 @@ func TestHomeSaysThatAVoteCameTooLate(t *testing.T) {
 	if err := c.ana.ClockOK(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	c.ana.Does(wish.CloseProposal{Proposal: c.poll.String()})
+	c.ana.Does(decide.CloseProposal{Proposal: c.poll.String()})
 	c.comeBack()
 	webtest.WantText(t, c.phone.Get("/"), `Your vote on "A bell" did not count`, "after voting had ended")
 }
 
 func TestTypingAtAPhonesStartMentionsNoDisk(t *testing.T) {
 	c := newOutboxCoop(t)
-	draft := c.bo.Does(wish.DraftProposal{Title: "Motion"})
+	draft := c.bo.Does(decide.DraftProposal{Title: "Motion"})
 	c.reopen()
 	response, err := c.phone.Client.Post(c.phone.BaseURL+"/writing/open", "application/json",
 		strings.NewReader(`{"doc":"`+draft.String()+`","client":"first-tab"}`))
@@ -108,7 +109,7 @@ func TestClearedPhoneIsLedToRestoreAccess(t *testing.T) {
 
 	mistaken := nodetest.JoinWith(t, street, start.JoinAs{Code: poster, As: "Bob", Kept: phrase})
 	street.Meet(ana, mistaken)
-	mistaken.Await("the refusal", func(v *desk.View) bool { return v.ShutOut != nil })
+	mistaken.Await("the refusal", func(v *view.View) bool { return v.ShutOut != nil })
 	webtest.WantText(t, onPhone(t, mistaken).Get("/wait"), "You are already in this co-op", "Restore access")
 
 	restored := nodetest.Return(t, street, poster, phrase, "new phone")

@@ -6,7 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -27,7 +28,7 @@ func showSettings(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if r.Server.OnPhone() && d.NeedsTrust {
 		d.NeedsTrust = pr.Broken.Code != kit.StartCheck
 	}
-	d.TypedPhrase = pr.HasTypedPhrase()
+	d.TypedPhrase = computer.HasTypedPhrase(pr.View)
 	if d.Devices, err = listDevices(pr); err != nil {
 		return out, err
 	}
@@ -92,7 +93,7 @@ func saveStartup(v *kit.Request) (string, error) {
 }
 
 func saveName(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.Rename{Name: v.Typed("name"), Sure: v.Typed("sure") != ""},
+	return v.SignAndConfirm(people.Rename{Name: v.Typed("name"), Sure: v.Typed("sure") != ""},
 		v.Say("Your name has been saved."), "")
 }
 
@@ -109,7 +110,7 @@ func trustDataFolder(v *kit.Request) (string, error) {
 }
 
 func leaveCoop(v *kit.Request) (string, error) {
-	_, err := v.Do(wish.Leave{Coop: v.Typed("coop"), EraseProfile: v.Typed("erase-profile") != ""})
+	_, err := v.Do(people.Leave{Coop: v.Typed("coop"), EraseProfile: v.Typed("erase-profile") != ""})
 	return "/", err
 }
 

@@ -9,9 +9,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -66,7 +66,7 @@ func removeLostDevice(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, webtest.AwaitText("can still act in your name"), webtest.Activate(`main a[href^="/computer/lost"]`), webtest.AwaitPage("lost"),
 		chromedp.WaitVisible(`//details[@open]//button[contains(., "Remove laptop permanently")]`),
 		webtest.Activate(`button[value=out]`), webtest.AwaitText("The device has been removed"))
-	ana.Await("the removal", func(v *desk.View) bool { return !v.State.People.Stands(laptop) })
+	ana.Await("the removal", func(v *view.View) bool { return !v.State.People.Stands(laptop) })
 	webtest.WantNoText(t, b.Get("/"), "can still act in your name")
 }
 
@@ -75,8 +75,8 @@ func withoutTeller(t *testing.T) *nodetest.House {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	street.Part(ana)
 	bo := others[0]
-	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
-	bo.Await("Chiara", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
+	bo.Does(payments.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
+	bo.Await("Chiara", func(v *view.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	bo.Sleep(time.Minute) // long enough to give up on Ana
 	return bo
 }

@@ -3,7 +3,8 @@ package computer
 import (
 	"slices"
 
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/tellers"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -37,11 +38,11 @@ const deviceInUse = "in use"
 func listDevices(pr *api.Presenter) (deviceList, error) {
 	own, err := api.DevicesRoute.Answer(pr, api.Nothing{})
 	list := deviceList{
-		Misses: pr.Misses(),
+		Misses: tellers.Misses(pr.View),
 
 		HasTeller: slices.ContainsFunc(own.Devices, func(d api.Device) bool { return d.Teller }),
 	}
-	if missed, ok := pr.MissedComputer(); ok {
+	if missed, ok := tellers.MissedComputer(pr.View); ok {
 		list.Missed = missed.Name
 	}
 	for _, device := range own.Devices {
@@ -96,14 +97,14 @@ func showLostDevice(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 }
 
 func removeDevice(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.RevokeDevice{
+	return v.SignAndConfirm(computer.RevokeDevice{
 		Device: v.Typed("device"), SeatTo: v.Typed("seat"), Words: v.Typed("words"), Here: v.Typed("here") != "",
 	}, v.Say("The device has been removed from your account."), "")
 }
 
 // moveTellerRole makes another of the user's devices the teller.
 func moveTellerRole(v *kit.Request) (string, error) {
-	_, err := v.Do(wish.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
+	_, err := v.Do(computer.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
 	return "#devices", err
 }
 

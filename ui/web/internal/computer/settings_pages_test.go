@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
+	"coop/node/service/computer"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -19,7 +19,7 @@ func settingsPages(t *testing.T, ctx context.Context) {
 	})
 
 	_, bo, phrase := recovered(t)
-	bo.Does(wish.NameSpare{Spare: start.NewWords(), Words: phrase})
+	bo.Does(computer.NameSpare{Spare: start.NewWords(), Words: phrase})
 	webtest.CheckPages(t, ctx, webtest.SignIn(t, ctx, bo), map[string]string{"lost-device": "/computer/lost", "remove-shared": "/remove"})
 
 	bo = withoutTeller(t)

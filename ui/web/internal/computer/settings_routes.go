@@ -3,8 +3,10 @@ package computer
 import (
 	"net/http"
 
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/people"
@@ -26,7 +28,11 @@ var settingsSubject = kit.Subject{
 		{Path: "/computer", Show: showSettings, Actions: settingsActions}, // a second path for the same page
 		{Path: "/words", Show: showPhrase, Actions: kit.Actions{"stay": kit.ReloadPage}},
 		{Path: "/words/check", Show: showPhraseCheck, Actions: kit.Actions{"": deletePhrase, "stay": kit.ReloadPage}},
-		{Path: "/words/spare", Show: showSparePhrase, Actions: kit.Actions{"": kit.SignForm[wish.NameSpare](kit.NoID)}},
+		{
+			Path: "/words/spare", Show: showSparePhrase, Actions: kit.Actions{
+				"": kit.SignForm[computer.NameSpare](kit.NoID),
+			},
+		},
 		{Path: "/computer/guard", Show: showProtection, Actions: kit.Actions{"": saveProtection, "lock": lockKeys}},
 		{Path: "/computer/lost", Show: showLostDevice, Actions: kit.Actions{"out": removeDevice, "seat": moveTellerRole,
 			"back": people.RevokeInvitation}},
@@ -74,29 +80,29 @@ var settingsSubject = kit.Subject{
 		"/computer backup", "/computer stop", "/computer habits",
 	},
 	SkipsStartCheck: []string{kit.ConnectPath, qrSyncPath + " scan", "/sync from-home", "/wait from-home"},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		lost := f.Say("Actions that did not count")
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskPayAgain: {
+		return map[view.TaskKind]kit.TaskStyle{
+			computer.TaskPayAgain: {
 				Heading: lost, Action: f.Say("Send this payment again"), Path: repeatPaymentPath(f, "/money/pay"),
 			},
-			desk.TaskRequestAgain: {
+			computer.TaskRequestAgain: {
 				Heading: lost, Action: f.Say("Request payment"), Path: repeatPaymentPath(f, "/money/ask"),
 			},
-			desk.TaskEnteredApart: {Heading: f.Say("Entered on two devices")},
-			desk.TaskEnterAgain:   {Heading: lost, Path: kit.FixedPath("/trouble"), MorePath: "/trouble"},
-			desk.TaskRedo:         {Heading: lost, Path: lostActPath(f), MorePath: "/trouble"},
-			desk.TaskRemoveDevice: {
+			computer.TaskEnteredApart: {Heading: f.Say("Entered on two devices")},
+			computer.TaskEnterAgain:   {Heading: lost, Path: kit.FixedPath("/trouble"), MorePath: "/trouble"},
+			computer.TaskRedo:         {Heading: lost, Path: lostActPath(f), MorePath: "/trouble"},
+			peers.TaskRemoveDevice: {
 				Heading: f.Say("Lost a device?"), MorePath: "/computer/lost", Describe: wordLostDeviceTask,
 			},
-			desk.TaskReplacedDevice: {Heading: f.Say("Lost a device?"), Path: kit.FixedPath("/computer/lost")},
-			desk.TaskMoreTellers: {
+			tellers.TaskReplacedDevice: {Heading: f.Say("Lost a device?"), Path: kit.FixedPath("/computer/lost")},
+			tellers.TaskMoreTellers: {
 				Heading: f.Say("Tellers"), Action: f.Say("Start the vote"), Path: syncPage{}.MoreTellersPath,
 			},
-			desk.TaskSyncFromHome: {
+			computer.TaskSyncFromHome: {
 				Heading: f.Say("Sync"), Action: f.Say("Set up sync from home"), Path: kit.FixedPath("/sync#from-home"),
 			},
-			desk.TaskReversal: {
+			tellers.TaskReversal: {
 				Heading: f.Say("Undone confirmations"), Path: kit.FixedPath(reversalsPath), MorePath: reversalsPath,
 			},
 		}

@@ -15,9 +15,10 @@ import (
 	"coop/crdt/reason"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -66,7 +67,7 @@ func TestTellerRoleMovesBetweenDevices(t *testing.T) {
 	webtest.WantText(t, a.PostExpecting("/settings", http.StatusConflict, "do", "out", "device", key), "must take over",
 		"Device that will confirm payments and votes instead")
 	a.Post("/computer", "do", "out", "device", key, "seat", ana.See().Device.String())
-	ana.Await("that it is final", func(v *desk.View) bool { return len(v.State.Pending) == 0 })
+	ana.Await("that it is final", func(v *view.View) bool { return len(v.State.Pending) == 0 })
 	webtest.WantText(t, a.Get("/settings"), "phone Removed", "laptop Confirms payments and votes")
 }
 
@@ -78,7 +79,7 @@ func TestLossOfTheOnlyTellerIsExplained(t *testing.T) {
 	ana.Close()
 	desktop := nodetest.Restore(t, street, backup, ana.Phrase(), "desk")
 	street.Meet(others[0], desktop)
-	desktop.Await("Bo", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
+	desktop.Await("Bo", func(v *view.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	desktop.Sleep(time.Minute) // long enough to give up on the laptop
 	a := webtest.OpenAsMember(t, desktop)
 	page := a.Get("/")
@@ -183,17 +184,17 @@ func TestStoppingShowsALastPage(t *testing.T) {
 func TestSyncPageFollowsItsPeers(t *testing.T) {
 	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo")
-	others[0].Await("Ana's digest", func(v *desk.View) bool { return len(v.Peers) > 0 && v.Peers[0].Equal })
+	others[0].Await("Ana's digest", func(v *view.View) bool { return len(v.Peers) > 0 && v.Peers[0].Equal })
 	b := webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, b.Get("/sync"), "Connected to Ana", "Has them all", "They can be confirmed now.")
 	webtest.WantText(t, b.Post("/sync"), "Sync started")
-	others[0].Does(wish.AddListing{Listing: webtest.ListingCalled("Bread")})
-	others[0].Await("that Ana has the bread", func(v *desk.View) bool { return v.Peers[0].Equal })
+	others[0].Does(market.AddListing{Listing: webtest.ListingCalled("Bread")})
+	others[0].Await("that Ana has the bread", func(v *view.View) bool { return v.Peers[0].Equal })
 	street.Part(ana)
-	others[0].Await("alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
+	others[0].Await("alone", func(v *view.View) bool { return len(v.Peers) == 0 })
 	others[0].Reopen()
 	b = webtest.OpenAsMember(t, others[0])
-	others[0].Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
+	others[0].Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
 	others[0].Sleep(3 * time.Minute)
 	page := b.Get("/sync")
 	webtest.WantText(t, page, "1 change has not been delivered yet", "Leave Coop open", "As of", "1 h to Ana",
@@ -247,7 +248,7 @@ func TestHomeWarnsOfLongAbsentTellers(t *testing.T) {
 	webtest.WantNoText(t, b.Get("/"), "ry to contact them")
 	street.Part(ana)
 	street.Part(chiara)
-	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
+	bo.Does(payments.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
 	bo.Sleep(time.Hour)
 	webtest.WantNoText(t, b.Get("/"), "ry to contact them")
 	bo.Sleep(5 * 24 * time.Hour)
@@ -273,9 +274,9 @@ func TestMembersReplaceALostTeller(t *testing.T) {
 	bo, chiara := others[0], others[1]
 	street.Part(ana)
 	b, c := webtest.OpenAsMember(t, bo), webtest.OpenAsMember(t, chiara)
-	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
+	bo.Does(payments.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
 	for _, h := range []*nodetest.House{bo, chiara} { // a jump of the clock would end unfinished handshakes
-		h.Await("the other", func(v *desk.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
+		h.Await("the other", func(v *view.View) bool { return len(v.Peers) == 1 && v.Peers[0].Live })
 	}
 	bo.Sleep(time.Minute) // long enough to give up on Ana
 	webtest.WantText(t, b.Get("/sync"), "Replace the tellers")
@@ -353,7 +354,7 @@ func moreTellersForm(t *testing.T, covered map[string]bool) {
 			h.Offers("Pears")
 		}
 		a.Street.Meet(all...)
-		a.House.Await("both", func(v *desk.View) bool { return len(v.Peers) == 2 && v.Peers[0].Equal && v.Peers[1].Equal })
+		a.House.Await("both", func(v *view.View) bool { return len(v.Peers) == 2 && v.Peers[0].Equal && v.Peers[1].Equal })
 	}
 	webtest.WantText(t, a.Get("/sync"), "two must be on")
 	a.Send("/sync", "tellers")
@@ -372,6 +373,6 @@ func syncWord(s api.Status, problems int) string {
 // syncPageAfter renders the Sync page as if the node had just logged event.
 func syncPageAfter(p *webtest.User, event reason.Reason) string {
 	return p.ShowWith("/sync", func(pr *api.Presenter) {
-		pr.Events = append(slices.Clone(pr.Events), desk.Event{Time: pr.Now, What: &event})
+		pr.Events = append(slices.Clone(pr.Events), view.Event{Time: pr.Now, What: &event})
 	})
 }

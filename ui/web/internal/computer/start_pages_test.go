@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/web"
 	"coop/ui/web/internal/webtest"
 )
@@ -32,9 +32,9 @@ func startPages(t *testing.T, ctx context.Context) {
 	b := webtest.OpenAsMember(t, bo)
 	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
 	webtest.CheckPages(t, ctx, b, map[string]string{"wait": "/wait", "wait-stick": "/sync/stick"})
-	ana.Await("Bo's request", func(v *desk.View) bool { return len(v.Joins) > 0 })
+	ana.Await("Bo's request", func(v *view.View) bool { return len(v.Joins) > 0 })
 	webtest.OpenAsMember(t, ana).Post("/people", "do", "refuse", "id", bo.See().Device.String())
-	bo.Await("the refusal", func(v *desk.View) bool { return v.ShutOut != nil })
+	bo.Await("the refusal", func(v *view.View) bool { return v.ShutOut != nil })
 	webtest.CheckPages(t, ctx, b, map[string]string{"wait-refused": "/wait"})
 	other := httptest.NewServer(web.New([32]byte{2}, slog.New(slog.DiscardHandler)).Handler())
 	t.Cleanup(other.Close)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/rules/member"
+	"coop/node/service/peers"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -53,7 +54,7 @@ func showSync(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		return out, err
 	}
 	rows := listSyncRows(pr, d.Peers, d.FromHome.Devices)
-	_, d.HasChanges = pr.LatestChange()
+	_, d.HasChanges = peers.LatestChange(pr.View)
 	d.Holders, d.People = countHolders(rows)
 	d.Rows = shownSyncRows(pr, rows, r.Query("all") != "")
 	d.MoreRows = len(rows) - len(d.Rows)
@@ -61,7 +62,7 @@ func showSync(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	noteFiles(d.Rows, d.Folder)
 	d.Hosted = pr.State.People.Bylaws.Text(member.HostName) != ""
 	d.PhoneLink = pr.PhoneLink()
-	d.Uncertain = pr.PingDue() && d.Provisional == 0
+	d.Uncertain = peers.PingDue(pr.View) && d.Provisional == 0
 	live := "word warnings overview confirming nearby-line host-line"
 	if !r.Server.Sample {
 		live += " from-home-line from-home"

@@ -12,7 +12,8 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/filesync"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/people"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -90,12 +91,12 @@ func TestPagesExplainDelaysOfADrive(t *testing.T) {
 	early := save(a)
 	ana.Sleep(2 * time.Hour)
 	webtest.WantText(t, uploadSyncFiles(a, http.StatusOK, "", save(b)), "the invitation has expired")
-	ana.Does(wish.Admit{Who: "Bo"})
+	ana.Does(people.Admit{Who: "Bo"})
 	nodetest.Decide([]string{"members:Bo"}, ana)
 	webtest.WantText(t, a.Post("/decisions/new?what=poll", "do", "look", "title", "Mill"),
 		"Some votes may arrive too late", "Propose a grace period")
 
-	poll := ana.Does(wish.OpenProposal{Title: "Mill", Days: 7})
+	poll := ana.Does(decide.OpenProposal{Title: "Mill", Days: 7})
 	page := uploadSyncFiles(b, http.StatusOK, "", early, early, save(a))
 	webtest.WantText(t, page, "Imported", "Skipped 2 files")
 	webtest.WantNoText(t, page, "cannot open")

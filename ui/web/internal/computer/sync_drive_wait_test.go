@@ -6,14 +6,14 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
 // TestOneVotersFileDoesNotCloseAVote has the sole teller import a drive to which Cy has not written yet.
 func TestOneVotersFileDoesNotCloseAVote(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
-	poll := ana.Does(wish.OpenProposal{Title: "Mill", Days: 7})
+	poll := ana.Does(decide.OpenProposal{Title: "Mill", Days: 7})
 	at := "/decisions/" + poll.String()
 	ana.Votes(poll, "no")
 	nodetest.AwaitSame(ana, others[0], others[1])

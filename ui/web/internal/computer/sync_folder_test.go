@@ -8,8 +8,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -25,16 +25,16 @@ func (chosenFolder) Status() (api.FolderResponse, error) {
 func TestPagesSayWhenADriveCanBePulled(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	poll := ana.Does(wish.OpenProposal{Title: "A second water tank"})
+	poll := ana.Does(decide.OpenProposal{Title: "A second water tank"})
 	nodetest.AwaitSame(ana, bo)
 	street.Part(ana)
-	bo.Await("no peers", func(v *desk.View) bool { return len(v.Peers) == 0 })
+	bo.Await("no peers", func(v *view.View) bool { return len(v.Peers) == 0 })
 	b := webtest.OpenAsMember(t, bo)
 	b.Server.Attach(bo.Node, api.Process{SharedFolder: chosenFolder{}})
-	folder := desk.Folder{Path: "/media/VALLES", Drive: true, Saved: bo.Now()}
+	folder := view.Folder{Path: "/media/VALLES", Drive: true, Saved: bo.Now()}
 	written := func() {
 		t.Helper()
-		folder.Records = nodetest.Ask(bo, func(v *desk.View) int { return v.Coop.History().Len() })
+		folder.Records = nodetest.Ask(bo, func(v *view.View) int { return v.Coop.History().Len() })
 		if err := bo.SetFolder(t.Context(), folder); err != nil {
 			t.Fatal(err)
 		}
@@ -53,7 +53,7 @@ func TestPagesSayWhenADriveCanBePulled(t *testing.T) {
 	webtest.WantText(t, b.Get("/sync"), "Writing to the drive. Leave it in.")
 	webtest.WantNoText(t, b.Get("/sync"), "You can pull it")
 	wantHeader("Writing to the drive")
-	folder.Files = []desk.FolderFile{{Name: "a.bundle", Device: ana.See().Device, Modified: bo.Now()}}
+	folder.Files = []view.FolderFile{{Name: "a.bundle", Device: ana.See().Device, Modified: bo.Now()}}
 	written()
 	webtest.WantText(t, b.Get("/sync"), "You can pull it.", "Get the drive to Ana by", "A second water tank", "By drive")
 
@@ -63,7 +63,7 @@ func TestPagesSayWhenADriveCanBePulled(t *testing.T) {
 	wantHeader("In the shared folder")
 	webtest.WantNoText(t, b.Get("/"), "Show the shared folder")
 
-	folder.Files = []desk.FolderFile{
+	folder.Files = []view.FolderFile{
 		{Name: "a.bundle", Device: ana.See().Device, Problem: reason.New("letterbox/placeholder"), Lasting: true},
 	}
 	written()
@@ -77,7 +77,7 @@ func TestPagesSayWhenADriveCanBePulled(t *testing.T) {
 	webtest.WantText(t, b.Get("/"), "not enough free space")
 	wantHeader("The drive is full")
 
-	folder = desk.Folder{Path: folder.Path, Absent: true, Failure: reason.New("letterbox/absent", folder.Path)}
+	folder = view.Folder{Path: folder.Path, Absent: true, Failure: reason.New("letterbox/absent", folder.Path)}
 	written()
 	webtest.WantText(t, b.Get("/sync"), "Not available now")
 	webtest.WantNoText(t, b.Get("/"), "Show the shared folder")
@@ -87,11 +87,11 @@ func TestProposalFormSuggestsTimeForADrive(t *testing.T) {
 	const day = 24 * time.Hour
 	street, ana, _ := nodetest.Willow(t, true, "Bo")
 	street.Part(ana)
-	ana.Await("no peers", func(v *desk.View) bool { return len(v.Peers) == 0 })
+	ana.Await("no peers", func(v *view.View) bool { return len(v.Peers) == 0 })
 	ana.Sleep(8 * day)
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantNoText(t, a.Get("/decisions/new"), "too late")
-	if err := ana.SetFolder(t.Context(), desk.Folder{Path: "/media/VALLES"}); err != nil {
+	if err := ana.SetFolder(t.Context(), view.Folder{Path: "/media/VALLES"}); err != nil {
 		t.Fatal(err)
 	}
 	webtest.WantText(t, a.Get("/decisions/new"), "Allow 15 days, or some votes may arrive too late.")

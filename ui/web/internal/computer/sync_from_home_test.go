@@ -5,12 +5,12 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
 func syncsFromHome(h *nodetest.House) bool {
-	return nodetest.Ask(h, func(v *desk.View) bool { return v.FromHome().On })
+	return nodetest.Ask(h, func(v *view.View) bool { return v.FromHome().On })
 }
 
 func TestSyncPageSwitchesFromHome(t *testing.T) {
@@ -47,7 +47,7 @@ func TestCreateAndJoinAskAboutHome(t *testing.T) {
 		code := bo.Code(time.Hour)
 		webtest.WantText(t, newcomer.Post("/join", "do", "look", "code", code), "where and when you are online")
 		newcomer.Post("/join", "code", code, "as", "Cy", "from-home", ticked)
-		bo.Await("Cy", func(v *desk.View) bool { return len(v.Peers) > 0 && v.Peers[0].Equal })
+		bo.Await("Cy", func(v *view.View) bool { return len(v.Peers) > 0 && v.Peers[0].Equal })
 		webtest.CheckPageTexts(t, newcomer, "/sync", want)
 	}
 }

@@ -8,8 +8,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/web/internal/webtest"
 )
@@ -22,9 +23,9 @@ func TestBothSidesLearnOfRateLimits(t *testing.T) {
 	bo := rest[0]
 	street.Part(bo)
 	text := strings.Repeat("🥕", 10_000)
-	var list wish.BringListings
+	var list market.BringListings
 	for i := range replica.Burst/len(text) + 20 {
-		list.Listings = append(list.Listings, wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Carrots ", i)), Text: &text})
+		list.Listings = append(list.Listings, market.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Carrots ", i)), Text: &text})
 	}
 	bo.Does(list)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
@@ -33,7 +34,7 @@ func TestBothSidesLearnOfRateLimits(t *testing.T) {
 	a = webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/"), "has not imported")
 	street.Meet(ana, bo)
-	bo.Await("that he is told", func(v *desk.View) bool { return v.Peers != nil && v.Peers[0].Delays })
+	bo.Await("that he is told", func(v *view.View) bool { return v.Peers != nil && v.Peers[0].Delays })
 	webtest.WantText(t, b.Get("/"), "Ana is accepting your changes slowly")
 	home := a.Get("/")
 	webtest.WantText(t, home, "Bo made more changes", "Propose expulsion")
@@ -49,7 +50,7 @@ func TestLimitOfPendingActionsIsExplained(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo")
 	bo := rest[0]
 	street.Part(bo)
-	pay := wish.Pay{Who: "treasury", Amount: "0.01"}
+	pay := payments.Pay{Who: "treasury", Amount: "0.01"}
 	for range 256 {
 		bo.Does(pay)
 	}

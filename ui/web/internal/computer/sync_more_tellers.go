@@ -6,7 +6,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -19,7 +20,7 @@ func (syncPage) MoreTellersPath(t api.Task) string {
 
 // proposeTellers opens a proposal of the tellers that the address names, and leads to its vote.
 func proposeTellers(v *kit.Request) (string, error) {
-	var cmd wish.OpenProposal
+	var cmd decide.OpenProposal
 	err := v.ReadView(func(at *api.Presenter) error {
 		var seats []string
 		for _, typed := range v.URL.Query()["seat"] {
@@ -31,7 +32,7 @@ func proposeTellers(v *kit.Request) (string, error) {
 			seats = append(seats, typed)
 		}
 		cmd.Effects = []string{proposal.EffectTellers + ":" + strings.Join(seats, ",")}
-		terms, err := cmd.Terms(wish.NewAuthor(at.View))
+		terms, err := cmd.Terms(service.NewAuthor(at.View))
 		cmd.Title = at.AutomaticTitle(terms.Effects)
 		return err
 	})

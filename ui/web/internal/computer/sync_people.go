@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
+	"coop/node/service/peers"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 )
@@ -85,18 +86,18 @@ func (r syncRow) merge(other syncRow) syncRow {
 }
 
 // listSyncRows returns a row for everyone else who has an authorized device. peers describes v.Peers.
-func listSyncRows(pr *api.Presenter, peers []api.Peer, paths []api.DevicePath) (rows []syncRow) {
+func listSyncRows(pr *api.Presenter, others []api.Peer, paths []api.DevicePath) (rows []syncRow) {
 	live := map[record.Key]*api.Peer{}
 	for i, p := range pr.Peers {
 		if p.Live {
-			live[p.Device] = &peers[i]
+			live[p.Device] = &others[i]
 		}
 	}
 	ways := map[record.Key]reach.Way{}
 	for _, p := range paths {
 		ways[p.Device] = reach.Way(p.Way)
 	}
-	latest, hasChanges := pr.LatestChange()
+	latest, hasChanges := peers.LatestChange(pr.View)
 	people, labels := pr.State.People, pr.Labels()
 	rowOf := map[record.ID]int{}
 	for key, device := range people.Devices.All() {
@@ -109,8 +110,8 @@ func listSyncRows(pr *api.Presenter, peers []api.Peer, paths []api.DevicePath) (
 			Archive: owner.Status == member.StatusArchive, Teller: slices.Contains(pr.State.Committed.People.Tellers,
 				key),
 			Peer: live[key], Connecting: pr.Links != nil && slices.Contains(pr.Links().Connecting, key),
-			Reached: pr.Reached(key), Heard: pr.HeardFrom(key), way: ways[key],
-			HasAll: !hasChanges || pr.Holds(key, latest),
+			Reached: peers.Reached(pr.View, key), Heard: peers.HeardFrom(pr.View, key), way: ways[key],
+			HasAll: !hasChanges || peers.Holds(pr.View, key, latest),
 		}
 		if i, listed := rowOf[device.Member]; listed {
 			rows[i] = rows[i].merge(row)
@@ -134,7 +135,7 @@ func shownSyncRows(pr *api.Presenter, rows []syncRow, all bool) []syncRow {
 			return rows[:i]
 		}
 		if !rows[i].HasAll {
-			rows[i].AsOf = pr.HeldAsOf(rows[i].keys)
+			rows[i].AsOf = peers.HeldAsOf(pr.View, rows[i].keys)
 		}
 	}
 	return rows

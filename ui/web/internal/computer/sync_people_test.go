@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/service/peers"
+	"coop/node/view"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
@@ -16,10 +17,10 @@ func TestSyncHeadlineFollowsAChange(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	awaitHolder := func(h *nodetest.House) {
 		device := h.See().Device
-		ana.Await(h.Name+" has the change", func(*desk.View) bool {
-			return nodetest.Ask(ana, func(v *desk.View) bool {
-				latest, _ := v.LatestChange()
-				return v.Holds(device, latest)
+		ana.Await(h.Name+" has the change", func(*view.View) bool {
+			return nodetest.Ask(ana, func(v *view.View) bool {
+				latest, _ := peers.LatestChange(v)
+				return peers.Holds(v, device, latest)
 			})
 		})
 	}

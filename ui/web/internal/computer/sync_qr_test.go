@@ -18,7 +18,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -72,18 +73,18 @@ func TestQRCodesCarryNewChanges(t *testing.T) {
 	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	ana.Does(wish.DraftProposal{Title: "Handbook", Text: noise(20_000)})
+	ana.Does(decide.DraftProposal{Title: "Handbook", Text: noise(20_000)})
 	for range 4 {
 		ana.Offers("Bread")
 	}
-	roof := ana.Does(wish.OpenProposal{Title: "Roof"})
+	roof := ana.Does(decide.OpenProposal{Title: "Roof"})
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	old := cameraImages(b.Post(pictures))
-	ana.Does(wish.DraftProposal{Title: "Rota", Text: noise(7_000)})
-	bo.Does(wish.Vote{Proposal: roof.String(), Option: "no", Reason: "Too dear"})
-	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour", Note: "Cheese"})
+	ana.Does(decide.DraftProposal{Title: "Rota", Text: noise(7_000)})
+	bo.Does(decide.Vote{Proposal: roof.String(), Option: "no", Reason: "Too dear"})
+	paid := bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour", Note: "Cheese"})
 
 	film := cameraImages(scanImages(b, http.StatusOK, cameraImages(a.Post(pictures))))
 	webtest.WantText(t, scanImages(a, http.StatusBadRequest, film[1:]), "does not contain changes from a co-op")
@@ -96,7 +97,7 @@ func TestQRCodesCarryNewChanges(t *testing.T) {
 	chi := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Chi"))
 	webtest.WantText(t, scanImages(chi, http.StatusBadRequest, film), "another co-op")
 	webtest.WantText(t, a.UploadCode(pictures, cameraImages(a.Post("/invites"))[0], http.StatusBadRequest), "does not contain changes from a co-op")
-	ana.Does(wish.DraftProposal{Title: "More", Text: noise(20_000)})
+	ana.Does(decide.DraftProposal{Title: "More", Text: noise(20_000)})
 	webtest.WantText(t, scanImages(a, http.StatusOK, cameraImages(b.Post(pictures))), "too many changes to sync by QR code")
 }
 

@@ -3,7 +3,7 @@ package computer
 import (
 	"net/url"
 
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -29,7 +29,7 @@ func showReversals(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func repeatProposal(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/decisions/", wish.RepeatProposal{ID: v.Typed("id")})
+	return v.SignAndOpen("/decisions/", decide.RepeatProposal{ID: v.Typed("id")})
 }
 
 // repeatPaymentPath leads from a task to a form that has its person and amount filled in.

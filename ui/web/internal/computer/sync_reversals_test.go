@@ -16,15 +16,17 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/service/tellers"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
 // startReplacement returns a replacement by which h would become the only teller.
 func startReplacement(t *testing.T, h *nodetest.House) []byte {
-	made, err := h.ForceChange(t.Context(), wish.ReplaceTellers{Tellers: []string{h.Name}, Force: true})
+	made, err := h.ForceChange(t.Context(), tellers.ReplaceTellers{Tellers: []string{h.Name}, Force: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +46,7 @@ func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 		return h
 	}
 	propose := func(h *nodetest.House, title, effect string) record.ID {
-		return h.Does(nodetest.AsEarlierRelease(wish.OpenProposal{Title: title, Effects: []string{effect}}))
+		return h.Does(nodetest.AsEarlierRelease(decide.OpenProposal{Title: title, Effects: []string{effect}}))
 	}
 	bo, chi = join("Bo"), join("Chi")
 	street.Part(join("Dee"))
@@ -54,7 +56,7 @@ func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(ana)
 	street.Meet(bo, chi)
-	if _, err := chi.ForceChange(t.Context(), wish.SignForcedChange{File: startReplacement(t, bo)}); err != nil {
+	if _, err := chi.ForceChange(t.Context(), tellers.SignForcedChange{File: startReplacement(t, bo)}); err != nil {
 		t.Fatal(err)
 	}
 	nodetest.AwaitSame(bo, chi)
@@ -62,10 +64,10 @@ func afterReversal(t *testing.T) (ana, bo, chi *nodetest.House) {
 	bo.Votes(limit, proposal.Yes)
 	chi.Votes(limit, proposal.Yes)
 	nodetest.AwaitSame(bo, chi)
-	bo.Does(nodetest.AsEarlierRelease(wish.Pay{Who: "treasury", Amount: "7"}))
-	paid := chi.Does(nodetest.AsEarlierRelease(wish.Pay{Who: "Bo", Amount: "150", Note: "Bike & lock"}))
+	bo.Does(nodetest.AsEarlierRelease(payments.Pay{Who: "treasury", Amount: "7"}))
+	paid := chi.Does(nodetest.AsEarlierRelease(payments.Pay{Who: "Bo", Amount: "150", Note: "Bike & lock"}))
 	nodetest.AwaitSame(bo, chi)
-	bo.Does(wish.Accept{Payment: paid.String()})
+	bo.Does(payments.Accept{Payment: paid.String()})
 	nodetest.AwaitSame(bo, chi)
 	ana.Votes(growth, proposal.Yes)
 	street.Part(bo)
@@ -95,14 +97,14 @@ func TestReversalIsAnnouncedAndRepaired(t *testing.T) {
 
 	lost := webtest.HiddenValue(page, "id")
 	b.Post("/sync/reversals", "do", "repeat", "id", lost)
-	bo.Refuses(wish.RepeatProposal{ID: lost}, "reversal/no-decision")
+	bo.Refuses(decide.RepeatProposal{ID: lost}, "reversal/no-decision")
 	webtest.PassOpen("Let us", bo, ana, chi)
 	link := regexp.MustCompile(`href="(/money/pay\?[^"]*)"`).FindStringSubmatch(c.Get("/sync/reversals"))[1]
 	form, _ := webtest.FillForm(t, "/money/pay", c.Get(html.UnescapeString(link)), "look")
 	if v := form.Values; v.Get("to") != "Bo" || v.Get("amount") != "150.00" || v.Get("note") != "Bike & lock" {
 		t.Fatalf("the form has %v", v)
 	}
-	chi.Does(wish.Pay{Who: "Bo", Amount: "150"})
+	chi.Does(payments.Pay{Who: "Bo", Amount: "150"})
 	page = c.Get("/sync/reversals")
 	webtest.WantText(t, page, "to Bo was undone and appears to have been repeated")
 	if strings.Contains(page, "Send this payment again") || strings.Contains(webtest.MainText(c.Get("/")), "to Bo was undone") {
@@ -162,7 +164,7 @@ func TestTellerIsAskedAfterAWeekAlone(t *testing.T) {
 	}
 	a.Post("/settings", "do", "rename", "name", "Anne") // one answer lasts for a day
 	street.Meet(ana, bo)
-	ana.Await("the end of the warning", func(v *desk.View) bool { return v.Unsynced() == nil })
+	ana.Await("the end of the warning", func(v *view.View) bool { return tellers.Unsynced(v) == nil })
 }
 
 func reversalPages(t *testing.T, ctx context.Context) {

@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/lazy"
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/service/tellers"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -90,9 +90,9 @@ func replacementText(v *kit.Request) string {
 }
 
 func replaceTellers(v *kit.Request) (string, error) {
-	w := wish.ReplaceTellers{Tellers: v.PostForm["who"], Again: v.Typed("again") != "", Words: v.Typed("words")}
+	w := tellers.ReplaceTellers{Tellers: v.PostForm["who"], Again: v.Typed("again") != "", Words: v.Typed("words")}
 	// Tellers who have come back by undoing a replacement may well be reachable.
-	err := v.ReadView(func(pr *api.Presenter) error { w.Force = len(pr.UndoneTellers()) > 0; return nil })
+	err := v.ReadView(func(pr *api.Presenter) error { w.Force = len(tellers.UndoneTellers(pr.View)) > 0; return nil })
 	if err != nil {
 		return "", err
 	}
@@ -102,11 +102,11 @@ func replaceTellers(v *kit.Request) (string, error) {
 // reviewReplacement uses no idempotency key, which stays free for the signature that follows.
 func reviewReplacement(v *kit.Request) (string, error) {
 	return askReplacement(v.Context(), v, api.SignReseatRoute,
-		wish.SignForcedChange{File: []byte(replacementText(v)), Look: true})
+		tellers.SignForcedChange{File: []byte(replacementText(v)), Look: true})
 }
 
 func signReplacement(v *kit.Request) (string, error) {
-	w := wish.SignForcedChange{File: []byte(replacementText(v)), Again: v.Typed("again") != "",
+	w := tellers.SignForcedChange{File: []byte(replacementText(v)), Again: v.Typed("again") != "",
 		Collect: v.Typed("do") == "collect", Words: v.Typed("words")}
 	return askReplacement(v.IdempotentContext(), v, api.SignReseatRoute, w)
 }

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -39,7 +39,7 @@ func showBoards(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if err != nil {
 		return out, err
 	}
-	usual := pr.Board(member.Board{Charter: wish.UsualCharter("", pr.State.People.Units[0])})
+	usual := pr.Board(member.Board{Charter: decide.UsualCharter("", pr.State.People.Units[0])})
 	d := boardsPage{Votes: shared.MayPropose(pr), NewPath: boardCard{Board: usual}.FormPath(proposal.EffectBoard)}
 	for _, b := range all.Boards {
 		if only != "" && only != b.ID.String() {
@@ -66,7 +66,7 @@ func (b boardCard) FormPath(effect string) string {
 		"unit": {b.Unit}, "ceiling": {shared.PresetAmount(b.Ceiling)}, "total": {shared.PresetAmount(b.Total)},
 	}
 	for _, g := range b.Groups {
-		query.Set(wish.SeatsField(g.Class), strconv.Itoa(g.Seats))
+		query.Set(decide.SeatsField(g.Class), strconv.Itoa(g.Seats))
 	}
 	return "/decisions/new?" + query.Encode()
 }
@@ -88,7 +88,7 @@ type boardAdmission struct {
 }
 
 func newDeciderChoice(pr *api.Presenter, query url.Values) (c deciderChoice) {
-	meeting, _ := pr.FindMeetingID(query.Get("meeting")) // zero if there is none
+	meeting, _ := decide.FindMeetingID(pr.View, query.Get("meeting")) // zero if there is none
 	preset := cmp.Or(query.Get("board"), pr.State.Proposals.BoardOfMeeting(meeting))
 	kind := query.Get("what")
 	c.UsesPower = kind != pollKind
@@ -97,8 +97,8 @@ func newDeciderChoice(pr *api.Presenter, query url.Values) (c deciderChoice) {
 		needed := pr.State.People.Bylaws.Number(member.EndorsementsNeeded)
 		c.Admission = &boardAdmission{"/decisions/new?" + resolution.Encode(), int(needed)}
 	}
-	for _, b := range pr.Boards() { // at its meeting, directors without a device vote too
-		if (!c.UsesPower || slices.Contains(b.Powers, kind)) && (pr.CanDecide(b) || b.Name == preset) {
+	for _, b := range decide.Boards(pr.View) { // at its meeting, directors without a device vote too
+		if (!c.UsesPower || slices.Contains(b.Powers, kind)) && (decide.CanDecide(pr.View, b) || b.Name == preset) {
 			shown := pr.Board(b)
 			// A task needs no signatures at a meeting, and the members' own meeting needs no board.
 			if (kind == proposal.EffectTask || preset == "") && pr.State.Proposals.Meetings.Has(meeting) {

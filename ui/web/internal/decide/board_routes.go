@@ -3,7 +3,8 @@ package decide
 import (
 	"net/url"
 
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -22,7 +23,7 @@ var boardSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.PeopleMenu, Path: "/boards", Label: f.Say("Boards")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{
 			Tab: kit.PeopleMenu, Heading: f.Say("Boards"), Action: f.Say("View details"),
 			Path: kit.FixedPath("/boards"),
@@ -34,9 +35,9 @@ var boardSubject = kit.Subject{
 		budget.Path = func(t api.Task) string {
 			return "/decisions/new?what=budget-end&board=" + url.QueryEscape(t.About.Title)
 		}
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskElectBoard: style, desk.TaskRenewBoard: style,
-			desk.TaskFillPosts: posts, desk.TaskEndBudget: budget,
+		return map[view.TaskKind]kit.TaskStyle{
+			decide.TaskElectBoard: style, decide.TaskRenewBoard: style,
+			decide.TaskFillPosts: posts, decide.TaskEndBudget: budget,
 		}
 	},
 }

@@ -8,8 +8,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -22,14 +23,14 @@ func (c roomCoop) callBoard() (meeting string) {
 }
 
 func (c roomCoop) proposeBo(meeting, role string) string {
-	return c.do(c.ana, wish.OpenProposal{
-		Title: "Our " + role, Role: role, Meeting: meeting, Options: []wish.PollOption{{Person: "Bo"}},
+	return c.do(c.ana, decide.OpenProposal{
+		Title: "Our " + role, Role: role, Meeting: meeting, Options: []decide.PollOption{{Person: "Bo"}},
 	})
 }
 
 func (c roomCoop) chooseBo(item string) {
-	votes := []wish.DirectorVote{{Director: "Ana", Choices: []string{"Bo"}}, {Director: "Bo", Choices: []string{"Bo"}}}
-	c.both(wish.ConcludeItem{Proposal: item, Room: &wish.BoardVotes{Votes: votes}})
+	votes := []decide.DirectorVote{{Director: "Ana", Choices: []string{"Bo"}}, {Director: "Bo", Choices: []string{"Bo"}}}
+	c.both(decide.ConcludeItem{Proposal: item, Room: &decide.BoardVotes{Votes: votes}})
 }
 
 // newBoardOfTwo founds a co-op in which Ana and Bo have two of a board's three seats.
@@ -55,13 +56,13 @@ func TestFirstBoardChoosesItsChairOnTheEvening(t *testing.T) {
 	nodetest.Decide([]string{"board:Board,2,24,all,500 euro,5000", "office:Chi,scrutineer", "office:Dee,scrutineer"},
 		c.houses...)
 	annual := webtest.BeginMeeting(c.ana)
-	election := c.do(c.ana, wish.OpenProposal{
-		Title: "Directors", Role: "board", Meeting: annual, Options: []wish.PollOption{{Person: "Ana"}, {Person: "Bo"}},
+	election := c.do(c.ana, decide.OpenProposal{
+		Title: "Directors", Role: "board", Meeting: annual, Options: []decide.PollOption{{Person: "Ana"}, {Person: "Bo"}},
 	})
 	webtest.CheckPageTexts(t, c.people[0], "/meetings/new", "!Who meets?")
-	for _, cmd := range []wish.Command{
-		wish.SignAttendance{Meeting: annual, Present: []string{"Ana", "Bo", "Chi", "Dee"}},
-		wish.SignCount{Proposal: election, Papers: "1 2\n1 2\n2 1\n2 1"},
+	for _, cmd := range []command.Command{
+		decide.SignAttendance{Meeting: annual, Present: []string{"Ana", "Bo", "Chi", "Dee"}},
+		decide.SignCount{Proposal: election, Papers: "1 2\n1 2\n2 1\n2 1"},
 	} {
 		c.do(c.houses[2], cmd)
 		c.do(c.houses[3], cmd)
@@ -85,7 +86,7 @@ func TestCommitteeIsOfferedItsOwnPost(t *testing.T) {
 	c.chooseBo(c.proposeBo(meeting, "chair"))
 	nodetest.Decide([]string{"board:Garden,1,24,task,0 euro,0"}, c.houses...)
 	nodetest.Decide([]string{"office:Ana,garden"}, c.houses...)
-	garden := c.do(c.ana, wish.CallMeeting{
+	garden := c.do(c.ana, decide.CallMeeting{
 		Title: "Beds", Board: "Garden", Agenda: "Posts", Secretary: "Bo",
 		Start: c.ana.Now().Local().Add(-time.Hour).Format("2006-01-02 15:04"),
 	})
@@ -103,7 +104,7 @@ func TestBoardIsAskedToReplaceAnOfficerWhoLostTheirSeat(t *testing.T) {
 	c := newBoardOfTwo(t)
 	meeting := c.callBoard()
 	c.chooseBo(c.proposeBo(meeting, "Vice chair"))
-	c.both(wish.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
+	c.both(decide.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
 	webtest.CheckPageTexts(t, c.people[0], "/", "!is no longer a member of")
 	nodetest.Decide([]string{"office:Bo,-board"}, c.houses...)
 	webtest.CheckPageTexts(t, c.people[0], "/", "vice-chair", "is no longer a member of")

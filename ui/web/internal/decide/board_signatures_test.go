@@ -11,7 +11,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -39,19 +39,19 @@ func newBoardOfFive(t *testing.T, rules int64) (c boardOfFive) {
 
 // addItem puts a motion with one effect on the agenda.
 func (c boardOfFive) addItem(effect string) record.ID {
-	id := c.ana.Does(wish.OpenProposal{Title: "Fridge", Meeting: c.meeting, Effects: []string{effect}})
+	id := c.ana.Does(decide.OpenProposal{Title: "Fridge", Meeting: c.meeting, Effects: []string{effect}})
 	c.sync()
 	return id
 }
 
 // showOfHands concludes an item with the votes in the room, each as NAME=CHOICE.
-func showOfHands(item record.ID, votes ...string) wish.ConcludeItem {
-	room := &wish.BoardVotes{}
+func showOfHands(item record.ID, votes ...string) decide.ConcludeItem {
+	room := &decide.BoardVotes{}
 	for _, vote := range votes {
 		director, choice, _ := strings.Cut(vote, "=")
-		room.Votes = append(room.Votes, wish.DirectorVote{Director: director, Choices: []string{choice}})
+		room.Votes = append(room.Votes, decide.DirectorVote{Director: director, Choices: []string{choice}})
 	}
-	return wish.ConcludeItem{Proposal: item.String(), Room: room}
+	return decide.ConcludeItem{Proposal: item.String(), Room: room}
 }
 
 // TestYesThatNobodySawIsNoSignature has Di choose yes and then no while she is offline. Rules 7 would take her yes
@@ -112,7 +112,7 @@ func TestRules7ConcludeWhatNeedsNoFurtherYes(t *testing.T) {
 	page := c.people[0].PostExpecting("/items/"+signed.String()+"/end", http.StatusConflict, "do", "close",
 		"vote-"+c.ana.Whom("Ana"), "yes", "vote-"+c.ana.Whom("Bo"), "yes", "vote-"+c.ana.Whom("Eve"), "yes")
 	webtest.WantText(t, page, "too few board members have voted yes in the app", "upgrade of the rules")
-	c.do(c.eve, wish.Vote{Proposal: signed.String(), Option: "yes"})
+	c.do(c.eve, decide.Vote{Proposal: signed.String(), Option: "yes"})
 	c.both(showOfHands(signed, carried...))
 	wantStatus("a purchase with a third yes in the app", signed, proposal.StatusPassed)
 }

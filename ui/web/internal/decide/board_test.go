@@ -10,7 +10,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -90,7 +90,7 @@ func TestClassesAreProposedAndShown(t *testing.T) {
 	c.sayYes(c.proposeFromLink(t, "/classes", "Move people here"), 0, 1, 2)
 	webtest.CheckPageTexts(t, dee, "/classes", "You are in this class. Its members have no vote.", "!Propose")
 
-	at := c.proposeFromLink(t, "/boards", "Propose a new board", "name", "Board", "seats", "2", wish.SeatsField("Workers"), "1")
+	at := c.proposeFromLink(t, "/boards", "Propose a new board", "name", "Board", "seats", "2", decide.SeatsField("Workers"), "1")
 	webtest.CheckPageTexts(t, dee, at, "your class of member has no vote")
 	bo.Post(at, "do", "vote", "option", "no")
 	c.sync()
@@ -105,8 +105,8 @@ func boardPages(t *testing.T, ctx context.Context) {
 	ana, b := c.houses[0], c.people[0]
 	nodetest.Decide(append(webtest.ThreeClasses, "class-move:Workers,Bo", "board:Board,2+Workers=1,24,all,500 euro,5000"), c.houses...)
 	nodetest.Decide([]string{"office:Ana,board", "office:Bo,board"}, c.houses...)
-	decision := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Roof", Board: "Board", Effects: []string{"fund:Roof,400 euro"}}).String()
-	poll := "/decisions/" + ana.Does(wish.OpenProposal{Title: "A party"}).String()
+	decision := "/decisions/" + ana.Does(decide.OpenProposal{Title: "Roof", Board: "Board", Effects: []string{"fund:Roof,400 euro"}}).String()
+	poll := "/decisions/" + ana.Does(decide.OpenProposal{Title: "A party"}).String()
 	c.sync()
 	c.sayYes(decision, 0, 1)
 	c.sayYes(poll, 1)

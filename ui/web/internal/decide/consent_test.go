@@ -5,7 +5,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -14,7 +14,7 @@ func TestVoteFromAnOutdatedPageSignsNothing(t *testing.T) {
 	c := newRoomCoop(t)
 	chi, at := c.people[2], "/decisions/"+c.motion
 	form, _ := webtest.FillForm(t, at, chi.Get(at), "vote", "option", "yes")
-	c.do(c.ana, wish.AmendItem{Proposal: c.motion, Amounts: []string{"500 euro"}})
+	c.do(c.ana, decide.AmendItem{Proposal: c.motion, Amounts: []string{"500 euro"}})
 
 	before := chi.SignedRecords()
 	answer := chi.Submit(form)
@@ -33,21 +33,21 @@ func TestHomeAsksForAVoidVoteAgain(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, all := others[0], append(others, ana)
 	nodetest.Decide([]string{"bylaw:meeting-decides=votes-cast"}, all...)
-	motion := ana.Does(wish.OpenProposal{
+	motion := ana.Does(decide.OpenProposal{
 		Title: "Freezer", Effects: []string{"budget:Chi,900 euro,Freezer"}, Meeting: webtest.BeginMeeting(ana),
 	}).String()
 	nodetest.AwaitSame(all...)
 
 	// The secretary and the chair, who is the teller, each write the second revision.
 	street.Part(bo)
-	bo.Does(wish.AmendItem{Proposal: motion, Amounts: []string{"60 euro"}})
-	bo.Does(wish.Vote{Proposal: motion, Option: "yes"})
-	ana.Does(wish.AmendItem{Proposal: motion, Amounts: []string{"800 euro"}})
+	bo.Does(decide.AmendItem{Proposal: motion, Amounts: []string{"60 euro"}})
+	bo.Does(decide.Vote{Proposal: motion, Option: "yes"})
+	ana.Does(decide.AmendItem{Proposal: motion, Amounts: []string{"800 euro"}})
 	street.Meet(all...)
 	nodetest.AwaitSame(all...)
 
 	b := webtest.OpenAsMember(t, bo)
 	webtest.WantText(t, b.Get("/"), "Your signature doesn", "€60.00", "the amount is now €800.00")
-	bo.Does(wish.Vote{Proposal: motion, Option: "no"})
+	bo.Does(decide.Vote{Proposal: motion, Option: "no"})
 	webtest.WantNoText(t, b.Get("/"), "Your signature doesn")
 }

@@ -1,7 +1,8 @@
 package decide
 
 import (
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -45,17 +46,17 @@ func showNewDraft(*api.Presenter, *kit.Request) (kit.Page, error) {
 }
 
 func addDraft(v *kit.Request) (string, error) {
-	cmd := wish.DraftProposal{Title: v.Typed("title"), Text: v.Typed("text"), Continues: v.Query("discussion")}
+	cmd := decide.DraftProposal{Title: v.Typed("title"), Text: v.Typed("text"), Continues: v.Query("discussion")}
 	return v.SignAndOpen("/drafts/", cmd)
 }
 
 // commentOnDraft posts a comment from the page of a draft, where the field "text" is the draft itself. It keeps the
 // query of the address, which says whether the editor is open.
 func commentOnDraft(v *kit.Request) (string, error) {
-	cmd := wish.Comment{About: v.PathValue("id"), Text: v.Typed("comment")}
+	cmd := market.Comment{About: v.PathValue("id"), Text: v.Typed("comment")}
 	return v.SignAndOpen(v.URL.RequestURI()+"#c-", cmd)
 }
 
 func retitleDraft(v *kit.Request) (string, error) {
-	return v.Sign(wish.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title")})
+	return v.Sign(decide.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title")})
 }

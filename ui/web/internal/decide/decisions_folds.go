@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -69,7 +69,7 @@ func (p *proposePage) hideStorefrontSwitch(pr *api.Presenter) {
 	}
 	for i, field := range p.Fields {
 		if field.Name == "state" {
-			p.Fields[i].Input = wish.InputHidden
+			p.Fields[i].Input = command.InputHidden
 		}
 	}
 }

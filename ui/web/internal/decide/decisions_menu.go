@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/rules/menu"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -58,7 +58,7 @@ func newProposalMenu(pr *api.Presenter, r *kit.Request) (m proposalMenu, err err
 // menuBeforeUpgrade has all that a co-op can propose while it must upgrade, and takes the place of the form.
 func menuBeforeUpgrade(pr *api.Presenter, r *kit.Request) (m proposalMenu) {
 	for _, k := range pr.EffectKinds() {
-		if wish.EffectWorksBeforeUpgrade(k.Kind) {
+		if decide.EffectWorksBeforeUpgrade(k.Kind) {
 			path := formPath(newProposalPath, r.URL.Query(), "what", k.Kind)
 			m.Common = append(m.Common, menuChoice{k.Title.Text, k.Title.Hint, path})
 		}

@@ -5,7 +5,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -15,7 +15,7 @@ func TestPollExplainsTurnoutAndTies(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
 	for vote, check := range map[string]func(testing.TB, string, ...string){"yes": webtest.WantText, "abstain": webtest.WantNoText} {
-		poll := ana.Does(wish.OpenProposal{Title: "Open on Sundays? " + vote}).String()
+		poll := ana.Does(decide.OpenProposal{Title: "Open on Sundays? " + vote}).String()
 		nodetest.AwaitSame(ana, bo)
 		webtest.WantText(t, a.Get("/decisions/"+poll), "At least 1 member must vote.", "It needs more yes than no votes.")
 		a.Post("/decisions/"+poll, "do", "vote", "option", vote)

@@ -8,7 +8,10 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/peers"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -106,7 +109,7 @@ func showProposalForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 func (p *proposePage) fillEffects(pr *api.Presenter) {
 	for _, k := range pr.EffectKinds() {
 		if k.Kind == p.query.Get("what") {
-			p.Kind, p.Title, p.Fields = k.Kind, k.Title, pr.EffectForm(k.Kind, wish.Values(p.query))
+			p.Kind, p.Title, p.Fields = k.Kind, k.Title, pr.EffectForm(k.Kind, command.Values(p.query))
 		}
 	}
 	p.hideStorefrontSwitch(pr)
@@ -125,7 +128,7 @@ func (p *proposePage) fillBylaws(pr *api.Presenter, r *kit.Request, chosen strin
 func (p *proposePage) fillStart(pr *api.Presenter, r *kit.Request) error {
 	laws := pr.State.People.Bylaws
 	p.PollDays = int(max(laws.Number(member.PollDays), laws.Number(member.ShortestDays)))
-	p.SuggestedDays = pr.SuggestedDays(p.PollDays)
+	p.SuggestedDays = peers.SuggestedDays(pr.View, p.PollDays)
 	chosen := cmp.Or(r.Typed("draft"), p.query.Get("draft"))
 	drafts, err := api.DraftsRoute.Answer(pr, api.DraftsRequest{})
 	if err != nil {
@@ -175,7 +178,7 @@ func (p proposePage) Seen() string { return kit.FormatVersion(p.Draft.Version) }
 // NeedsClause reports whether a clause must be chosen before the form can be shown.
 func (p proposePage) NeedsClause() bool {
 	return p.Clause == nil &&
-		slices.ContainsFunc(p.Fields, func(f api.FormField) bool { return f.Input == wish.InputClause })
+		slices.ContainsFunc(p.Fields, func(f api.FormField) bool { return f.Input == command.InputClause })
 }
 
 // EmptyField returns the first field that has nothing to choose from, or nil.
@@ -192,14 +195,14 @@ func (p proposePage) Link(pairs ...string) string {
 }
 
 // proposalCommand returns the command that the submitted form describes.
-func proposalCommand(v *kit.Request) (cmd wish.OpenProposal, err error) {
-	cmd = wish.OpenProposal{
+func proposalCommand(v *kit.Request) (cmd decide.OpenProposal, err error) {
+	cmd = decide.OpenProposal{
 		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: v.Typed("type"),
 		Meeting: v.Query("meeting"), Board: v.Typed("board"), Secret: v.Typed("secret") != "",
 	}
 	cmd.ByMembers = cmd.Board == ""
 	if kind := v.Query("what"); kind != pollKind && kind != "" {
-		cmd.Changes = []wish.Change{wish.AllEffects.ChangeFromForm(kind, wish.Values(v.PostForm))}
+		cmd.Changes = []command.Change{service.AllEffects.ChangeFromForm(kind, command.Values(v.PostForm))}
 	} else {
 		cmd.Rule = v.Typed("rule")
 	}
@@ -233,9 +236,9 @@ func previewProposal(v *kit.Request) (string, error) {
 const titleSuggested = "title suggested"
 
 // automaticTitle returns a title that says what w changes, or "" for a poll.
-func automaticTitle(v *kit.Request, cmd wish.OpenProposal) (title string, err error) {
+func automaticTitle(v *kit.Request, cmd decide.OpenProposal) (title string, err error) {
 	err = v.ReadView(func(at *api.Presenter) error {
-		terms, err := cmd.Terms(wish.NewAuthor(at.View))
+		terms, err := cmd.Terms(service.NewAuthor(at.View))
 		title = at.AutomaticTitle(terms.Effects)
 		return err
 	})
@@ -253,7 +256,7 @@ func openDecision(v *kit.Request) (string, error) {
 }
 
 // openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
-func openAsPreviewed(v *kit.Request, cmd wish.OpenProposal) (string, error) {
+func openAsPreviewed(v *kit.Request, cmd decide.OpenProposal) (string, error) {
 	if cmd.Draft != "" {
 		if err := settleProposedDraft(v); err != nil {
 			return kit.ShowAgain, err

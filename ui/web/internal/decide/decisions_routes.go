@@ -3,8 +3,8 @@ package decide
 import (
 	"math"
 
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -18,9 +18,9 @@ var decisionSubject = kit.Subject{
 			Actions: kit.Actions{"look": previewProposal, "change": kit.Redisplay,
 				"open": openDecision}},
 		{Path: "/decisions/{id}", Show: showDecision, Actions: shared.WithComments(kit.Actions{
-			"vote": castBallot, "withdraw": kit.SignForm[wish.WithdrawProposal]("proposal"),
-			"close": kit.SignForm[wish.CloseProposal]("proposal"), "second": secondChange, "meet": meetAsPolled,
-			"support": kit.SignForm[wish.SupportProposal]("proposal"), "discard": kit.DiscardUnsent,
+			"vote": castBallot, "withdraw": kit.SignForm[decide.WithdrawProposal]("proposal"),
+			"close": kit.SignForm[decide.CloseProposal]("proposal"), "second": secondChange, "meet": meetAsPolled,
+			"support": kit.SignForm[decide.SupportProposal]("proposal"), "discard": kit.DiscardUnsent,
 		}), Consents: []string{"vote", "support"}},
 		{Path: "/decisions/{id}/proof", Show: downloadDecisionProof, Actions: kit.Actions{"stay": kit.ReloadPage}},
 		{Path: "/drafts/new", Show: showNewDraft, Actions: kit.Actions{"": addDraft}},
@@ -48,9 +48,9 @@ var decisionSubject = kit.Subject{
 		"vote/option": {"option"}, "vote/reason-length": {"reason"},
 	},
 	SkipsStartCheck: []string{"/decisions/{id} vote", "/decisions/{id} discard"},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskVote: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			decide.TaskVote: {
 				Tab: kit.DecisionsMenu, Heading: f.Say("To vote on"), ID: "to-decide", MorePath: kit.DecisionsMenu,
 				FoldFrom: math.MaxInt, // no two votes are alike
 			},

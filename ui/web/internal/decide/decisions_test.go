@@ -10,8 +10,10 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -44,7 +46,7 @@ func TestProposalGoesFromPreviewToPassed(t *testing.T) {
 	webtest.WantText(t, a.Get("/decisions"), "Your vote: No")
 	a.Post(at, "do", "vote", "option", "yes")
 	nodetest.AwaitSame(append(others, ana)...)
-	others[1].Does(wish.Vote{Proposal: strings.TrimPrefix(at, "/decisions/"), Option: "no"})
+	others[1].Does(decide.Vote{Proposal: strings.TrimPrefix(at, "/decisions/"), Option: "no"})
 	nodetest.AwaitSame(append(others, ana)...)
 	for _, p := range []*webtest.User{a, b, c} {
 		webtest.WantText(t, p.Get(at), "Passed", "What changed", "1 vote was changed", "Late votes, not counted", "in log entry")
@@ -119,13 +121,13 @@ func TestEarlyEndOfAVoteIsExplained(t *testing.T) {
 	vote := func(id, option string, who ...*nodetest.House) string {
 		for _, h := range who {
 			nodetest.AwaitSame(all...)
-			h.Does(wish.Vote{Proposal: id, Option: option})
+			h.Does(decide.Vote{Proposal: id, Option: option})
 		}
 		nodetest.AwaitSame(all...)
 		return a.Get("/decisions/" + id)
 	}
 	poll := func() string {
-		return ana.Does(wish.OpenProposal{Title: "A bell", Effects: []string{"budget:Bo,5 euro,a bell"}}).String()
+		return ana.Does(decide.OpenProposal{Title: "A bell", Effects: []string{"budget:Bo,5 euro,a bell"}}).String()
 	}
 	bell := poll()
 	webtest.WantNoText(t, vote(bell, "no", ana), "ended early")
@@ -140,7 +142,7 @@ func TestEarlyEndOfAVoteIsExplained(t *testing.T) {
 // TestUnconfirmedVoteIsShownAsPending checks that an unconfirmed vote is shown as pending.
 func TestUnconfirmedVoteIsShownAsPending(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
-	id := ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String()
+	id := ana.Does(decide.OpenProposal{Title: "A bell for the door"}).String()
 	nodetest.AwaitSame(append(others, ana)...)
 	street.Part(others[0])
 	b := webtest.OpenAsMember(t, others[0])
@@ -204,7 +206,7 @@ func TestRecoveryProposalShowsItsVerificationCode(t *testing.T) {
 	others[0].Close()
 	lost := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "Bo's new desk")
 	street.Meet(ana, lost)
-	ana.Await("the card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
+	ana.Await("the card", func(v *view.View) bool { return len(v.PendingJoins()) == 1 })
 	page := a.Get("/")
 	webtest.WantText(t, page, "Bo asks to restore access")
 	_, link, _ := strings.Cut(page, `href="/decisions/new?what=recover`)
@@ -229,7 +231,7 @@ func TestRecoveringATellerNamesReplacements(t *testing.T) {
 	others[0].Close()
 	lost := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "Bo's new desk")
 	street.Meet(ana, lost)
-	ana.Await("the card", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
+	ana.Await("the card", func(v *view.View) bool { return len(v.PendingJoins()) == 1 })
 	const form = "/decisions/new?what=recover"
 	page := a.Get(form)
 	webtest.WantText(t, page, "The device that Bo lost was confirming payments and votes.")
@@ -290,16 +292,16 @@ type retitle struct {
 	title string
 }
 
-func (cmd retitle) Records(*wish.Author) ([]wish.Unsigned, error) {
+func (cmd retitle) Records(*command.Author) ([]command.Unsigned, error) {
 	e := document.Edit{Doc: cmd.draft, Ops: []document.Op{{Verb: document.VerbPutString, Field: "title", Text: cmd.title}}}
-	return []wish.Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, nil
+	return []command.Unsigned{{Kind: document.KindEditText, Body: e.Encode()}}, nil
 }
 
 // TestNobodyProposesAnUnseenTitle checks that nobody opens a proposal under a title that they did not see.
 func TestNobodyProposesAnUnseenTitle(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
-	draft := bo.Does(wish.DraftProposal{Title: "House rules", Text: "We sweep."})
+	draft := bo.Does(decide.DraftProposal{Title: "House rules", Text: "We sweep."})
 	nodetest.AwaitSame(ana, bo)
 	form := "/decisions/new?what=office"
 	typed := []string{"draft", draft.String(), "title", "", "who", ana.Whom("Bo"), "office", "treasurer", "taken", ""}
@@ -358,7 +360,7 @@ func TestProposalsReadAmountsAsPaymentsDo(t *testing.T) {
 	for _, wrong := range [][]string{{"amount", "12,soup"}, {"amount", "12 hours"}, {"amount", "12", "parts", "three"}} {
 		look("budget", http.StatusBadRequest, wrong...)
 	}
-	ana.Refuses(wish.OpenProposal{Title: "Rent", Effects: []string{"budget:Ana,12,50 € euro,rent"}}, "amount/comma-or-list")
+	ana.Refuses(decide.OpenProposal{Title: "Rent", Effects: []string{"budget:Ana,12,50 € euro,rent"}}, "amount/comma-or-list")
 	webtest.WantText(t, look("bylaw", http.StatusOK, "clause", "credit-limit/euro", "value", "2.500,00"), "€2,500")
 	webtest.WantText(t, look("bylaw", http.StatusBadRequest, "clause", "credit-limit/euro", "value", "12,50"), "a whole number")
 	a.Post("/language", "language", "de", "back", "/")
@@ -369,7 +371,7 @@ func TestProposalsReadAmountsAsPaymentsDo(t *testing.T) {
 func TestLongDraftCanBeSaved(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	a, at := webtest.OpenAsMember(t, ana), "/drafts/"+ana.Does(wish.DraftProposal{Title: "Rules", Text: "Sweep."}).String()
+	a, at := webtest.OpenAsMember(t, ana), "/drafts/"+ana.Does(decide.DraftProposal{Title: "Rules", Text: "Sweep."}).String()
 	base := draftBase(a, at)
 	if page := a.PostExpecting(at, http.StatusBadRequest, "base", base, "text", strings.Repeat("x", 8<<20)); webtest.HiddenValue(page, "base") != base {
 		t.Error("the form is of no version any more")
@@ -383,11 +385,11 @@ func TestResultsAgreeAboutADepartedVoter(t *testing.T) {
 	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza", "Emre", "Femi")
 	all := append(others, ana)
-	id := ana.Does(wish.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
-	ana.Does(wish.Vote{Proposal: id, Option: "yes"})
+	id := ana.Does(decide.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
+	ana.Does(decide.Vote{Proposal: id, Option: "yes"})
 	nodetest.AwaitSame(all...)
-	others[4].Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("the departure", func(v *desk.View) bool { return len(v.State.People.Voters()) == 5 })
+	others[4].Does(people.Leave{Coop: "Willow Street"})
+	ana.Await("the departure", func(v *view.View) bool { return len(v.State.People.Voters()) == 5 })
 
 	page := webtest.OpenAsMember(t, ana).Get("/decisions/" + id)
 	webtest.WantText(t, page, "Not voted 4 Left without voting 1", "3 more yes votes needed.",

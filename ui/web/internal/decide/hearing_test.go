@@ -4,7 +4,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -14,8 +15,8 @@ func TestExpulsionGetsAHearing(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chi", "Dee")
 	ana, dee := c.people[0], c.houses[3]
-	c.houses[0].Refuses(wish.OpenProposal{Title: "Out", Effects: []string{"expel:Dee"}, Days: 2}, "proposal/patience")
-	id := c.houses[0].Does(wish.OpenProposal{Title: "Out", Effects: []string{"expel:Dee"}}).String()
+	c.houses[0].Refuses(decide.OpenProposal{Title: "Out", Effects: []string{"expel:Dee"}, Days: 2}, "proposal/patience")
+	id := c.houses[0].Does(decide.OpenProposal{Title: "Out", Effects: []string{"expel:Dee"}}).String()
 	at := "/decisions/" + id
 	c.sync()
 	c.sayYes(at, 0, 1, 2)
@@ -24,8 +25,8 @@ func TestExpulsionGetsAHearing(t *testing.T) {
 	c.sayYes(c.proposeFromLink(t, at, "Propose an interim suspension", "who", "Dee"), 0, 1)
 	webtest.CheckPageTexts(t, c.people[3], "/", "You are suspended")
 
-	response := dee.Does(wish.Comment{About: id, Text: "I paid"}).String()
-	dee.Does(wish.EditComment{ID: response, Text: "I will pay"})
+	response := dee.Does(market.Comment{About: id, Text: "I paid"}).String()
+	dee.Does(market.EditComment{ID: response, Text: "I will pay"})
 	c.sync()
 	webtest.CheckPageTexts(t, ana, at, "Response from Dee I will pay", "pass before the deadline", "Interim suspension:")
 	othersVote(c.people[:2], at, "option=no")
@@ -33,13 +34,13 @@ func TestExpulsionGetsAHearing(t *testing.T) {
 	webtest.CheckPageTexts(t, c.people[3], "/", "!You are suspended")
 	webtest.CheckPageTexts(t, ana, at, "!changed after", "!incomplete")
 
-	dee.Does(wish.EditComment{ID: response, Text: "I owe nothing"})
+	dee.Does(market.EditComment{ID: response, Text: "I owe nothing"})
 	c.sync()
 	webtest.CheckPageTexts(t, ana, at, "When voting ended I will pay Current version I owe nothing")
-	dee.Does(wish.WithdrawComment{ID: response})
+	dee.Does(market.WithdrawComment{ID: response})
 	c.sync()
 	webtest.CheckPageTexts(t, ana, at, "When voting ended I will pay Current version No response")
-	dee.Does(wish.Erase{ID: response})
+	dee.Does(market.Erase{ID: response})
 	c.sync()
 	webtest.CheckPageTexts(t, ana, at, "may be incomplete", "!I will pay")
 }

@@ -10,7 +10,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -98,7 +99,7 @@ func TestConflictsAreShownUntilResolved(t *testing.T) {
 	street.Part(phone)
 	for i, h := range []*nodetest.House{ana, phone} {
 		price := []string{"4 euro", "5 euro"}[i]
-		h.Does(wish.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: wish.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: market.Listing{Price: &price}})
 	}
 	street.Meet(ana, phone)
 	nodetest.AwaitSame(ana, phone)
@@ -117,14 +118,14 @@ func TestConflictsAreShownUntilResolved(t *testing.T) {
 func historyPages(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, all := webtest.OpenAsMember(t, ana), append(others, ana)
-	draft := others[0].Does(wish.DraftProposal{Title: "House rules for the shed",
+	draft := others[0].Does(decide.DraftProposal{Title: "House rules for the shed",
 		Text: "Close the door.\n\nThe light goes off at ten, and nobody works with the saw after eight."}).String()
 	for i, says := range []string{
 		"Close the door behind you.\n\nThe light goes off at ten, and nobody works with the saw after eight.",
 		"Close the door behind you.\n\nThe light goes off at eleven, and nobody works with the saw after eight.\n\n- Sweep when you are done.",
 	} {
 		nodetest.AwaitSame(all...)
-		all[i+1].Does(wish.EditText{Draft: draft, Text: says})
+		all[i+1].Does(decide.EditText{Draft: draft, Text: says})
 	}
 	jam := webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Jam of elderberries", "price", "2 euro/jar", "place", "Depot"))
 	a.Post(jam+"/edit", "kind", "offer", "title", "Jam of elderberries", "price", "2.50 euro/jar", "text", "Bring back the jar.")
@@ -143,10 +144,10 @@ func historyPages(t *testing.T, ctx context.Context) {
 	older := webtest.HiddenValue(a.Get(jam+"/edit"), "base")
 	street.Part(phone)
 	for price, h := range map[string]*nodetest.House{"3 euro/jar": ana, "4 euro/jar": phone} {
-		h.Does(wish.EditListing{ID: strings.TrimPrefix(jam, "/offers/"), Listing: wish.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: strings.TrimPrefix(jam, "/offers/"), Listing: market.Listing{Price: &price}})
 	}
 	for by, says := range map[*nodetest.House]string{ana: "Close the gate.", phone: "Close the window."} {
-		by.Does(wish.EditText{Draft: draft, Text: says})
+		by.Does(decide.EditText{Draft: draft, Text: says})
 	}
 	street.Meet(append(all, phone)...)
 	nodetest.AwaitSame(append(all, phone)...)
@@ -160,11 +161,11 @@ func TestHistoryGroupsASitting(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
 	text := "Bring"
-	draft := ana.Does(wish.DraftProposal{Title: "Picnic", Text: text}).String()
+	draft := ana.Does(decide.DraftProposal{Title: "Picnic", Text: text}).String()
 	for i := range 36 {
 		nodetest.AwaitSame(ana, others[0])
 		text += fmt.Sprint(" thing", i)
-		[]*nodetest.House{ana, others[0]}[i/18].Does(wish.EditText{Draft: draft, Text: text})
+		[]*nodetest.House{ana, others[0]}[i/18].Does(decide.EditText{Draft: draft, Text: text})
 	}
 	nodetest.AwaitSame(ana, others[0])
 

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -114,7 +114,7 @@ func newMeetingPage(pr *api.Presenter, m api.Meeting) (meetingPage, error) {
 
 // directorsOf returns who has a seat on the board with the given name.
 func directorsOf(pr *api.Presenter, name string) (all []record.ID) {
-	for _, board := range pr.Boards() {
+	for _, board := range decide.Boards(pr.View) {
 		if board.Name == name {
 			for _, seats := range board.Seats {
 				all = append(all, pr.State.People.Appointed(seats.Role)...)
@@ -144,7 +144,7 @@ func showMeeting(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func callMeeting(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/meetings/", wish.CallMeeting{
+	return v.SignAndOpen("/meetings/", decide.CallMeeting{
 		Title: v.Typed("title"), Start: v.Typed("day") + " " + v.Typed("start"), Place: v.Typed("place"),
 		Agenda: v.Typed("agenda"), Chair: v.Typed("chair"), Secretary: v.Typed("secretary"), End: v.Typed("end"),
 		Board: v.Typed("board"),
@@ -152,7 +152,7 @@ func callMeeting(v *kit.Request) (string, error) {
 }
 
 func attendMeeting(v *kit.Request) (string, error) {
-	return v.Sign(wish.AttendMeeting{Meeting: v.PathValue("id"), Absent: v.Typed("do") == "absent"})
+	return v.Sign(decide.AttendMeeting{Meeting: v.PathValue("id"), Absent: v.Typed("do") == "absent"})
 }
 
 func signMinutes(v *kit.Request) (string, error) {
@@ -166,11 +166,11 @@ func signMinutes(v *kit.Request) (string, error) {
 	if err := settleMinutes(v, version); err != nil {
 		return "", err
 	}
-	return v.Sign(wish.SignMinutes{Meeting: v.PathValue("id"), Version: version, Present: v.PostForm["present"]})
+	return v.Sign(decide.SignMinutes{Meeting: v.PathValue("id"), Version: version, Present: v.PostForm["present"]})
 }
 
 func correctMinutes(v *kit.Request) (string, error) {
-	return v.Sign(wish.CorrectMinutes{
+	return v.Sign(decide.CorrectMinutes{
 		Meeting: v.PathValue("id"), Text: v.Typed("correction"), Confirm: v.Typed("confirm"),
 	})
 }

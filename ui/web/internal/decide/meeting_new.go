@@ -9,7 +9,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -28,7 +29,9 @@ func showMeetingForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := meetingForm{meetingPage: page}
 	d.Chair.ID = pr.Me.ID
 	d.FirstDay = pr.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly) // it gives full notice
-	d.Boards = slices.DeleteFunc(pr.Boards(), func(b member.Board) bool { return !pr.CanMeet(b) })
+	d.Boards = slices.DeleteFunc(decide.Boards(pr.View), func(b member.Board) bool {
+		return !decide.CanMeet(pr.View, b)
+	})
 	if board, unknown := pr.State.People.Board(r.Query("board")); unknown == nil { // it meets at once
 		d.Board = board.Name
 		d.Title = board.Name
@@ -44,16 +47,16 @@ func showMeetingForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // fillFromPoll presets the form with the winner of a time poll. start is the time to use if a whole day won.
 func (d *meetingForm) fillFromPoll(pr *api.Presenter, poll, start string) error {
-	p, err := desk.FindProposal(pr.State, poll)
+	p, err := view.FindProposal(pr.State, poll)
 	if err != nil {
 		return err
 	}
-	date, won := pr.ChosenDateOf(p)
+	date, won := decide.ChosenDateOf(pr.View, p)
 	if !won {
 		return reason.New("date/no-winner")
 	}
 	d.Title = p.Title
-	d.Agenda, _ = desk.TextOf(pr.Coop, p) // the user can write one
+	d.Agenda, _ = view.TextOf(pr.Coop, p) // the user can write one
 	d.Secretary.ID = date.Secretary
 	d.FirstDay = date.Start.Format(time.DateOnly)
 	d.StartTime = start
@@ -82,7 +85,7 @@ func meetAsPolled(v *kit.Request) (string, error) {
 // meetingsOnChosenDay returns the meetings on the day that won a time poll. One may be the poll's under another title.
 func meetingsOnChosenDay(pr *api.Presenter, id record.ID) (all []api.Decision) {
 	p, _ := pr.State.Proposals.Proposals.Get(id)
-	date, won := pr.ChosenDateOf(p)
+	date, won := decide.ChosenDateOf(pr.View, p)
 	if !won {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -46,7 +46,7 @@ func showMeetingEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // moveMeeting leaves out the times that were not edited, since the form shows neither seconds nor the last day.
 func moveMeeting(v *kit.Request) (string, error) {
-	cmd := wish.MoveMeeting{
+	cmd := decide.MoveMeeting{
 		Meeting: v.PathValue("id"), Title: v.EditedText("title"), Place: v.Edited("place"),
 		Agenda: v.EditedText("agenda"),
 	}
@@ -71,26 +71,28 @@ type meetingElectionPage struct {
 
 func showMeetingElection(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	m, err := votingMeeting(pr, r)
-	d := meetingElectionPage{m, possibleCandidates(pr, ""), pr.Roles(), "", severalSeats(pr), sharedRoles(pr)}
+	d := meetingElectionPage{
+		m, possibleCandidates(pr, ""), decide.Roles(pr.View), "", severalSeats(pr), sharedRoles(pr),
+	}
 	for _, board := range pr.State.People.Boards.All() {
 		d.Role = board.Seats[0].Role
 		break
 	}
 	if m.Board != "" {
-		d.Role = wish.ChairRole(pr.View, m.Board)
+		d.Role = decide.ChairRole(pr.View, m.Board)
 	}
 	return kit.Page{Template: "meeting-election", Title: "Add an election", Data: d}, err
 }
 
 func addMeetingElection(v *kit.Request) (string, error) {
 	seats, err := postedSeats(v)
-	cmd := wish.OpenProposal{
+	cmd := decide.OpenProposal{
 		Meeting: v.PathValue("id"), Title: v.Typed("title"), Type: v.Typed("type"), Role: v.Typed("role"),
 		Seats: seats, Until: v.Typed("until"), Stay: postedStay(v, v.Typed("role")),
 	}
 	cmd.Title = cmp.Or(cmd.Title, v.Language.Say("Election: {0}", v.Term(cmd.Role)))
 	for _, id := range v.PostForm["candidate"] {
-		cmd.Options = append(cmd.Options, wish.PollOption{Person: id})
+		cmd.Options = append(cmd.Options, decide.PollOption{Person: id})
 	}
 	if err != nil || cmd.Options == nil {
 		return "", cmp.Or(err, error(reason.New("room/candidates")))

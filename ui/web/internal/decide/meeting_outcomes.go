@@ -6,8 +6,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -36,7 +35,7 @@ func reportOutcome(v *kit.Request) (string, error) {
 	if !ok {
 		return "", reason.New("outcome/progress")
 	}
-	cmd := wish.ReportOutcome{Proposal: v.PathValue("id"), Text: v.Typed("text"), Progress: &progress}
+	cmd := decide.ReportOutcome{Proposal: v.PathValue("id"), Text: v.Typed("text"), Progress: &progress}
 	if cmd.State = v.Typed("state"); cmd.State == "" && progress < 100 { // finished work needs no review
 		cmd.Review = new(v.Typed("review"))
 	}
@@ -46,8 +45,8 @@ func reportOutcome(v *kit.Request) (string, error) {
 // OutcomeState words how far a decision has been carried out.
 func (f meetingHelpers) OutcomeState(state string, progress int) template.HTML {
 	return map[string]template.HTML{
-		desk.OutcomePlanned: f.Say("Not started"), desk.OutcomeStarted: f.Say("{0}% done", progress),
-		desk.OutcomeDone: f.Say("Carried out"), desk.OutcomeDropped: f.Say("Will not be carried out"),
+		decide.OutcomePlanned: f.Say("Not started"), decide.OutcomeStarted: f.Say("{0}% done", progress),
+		decide.OutcomeDone: f.Say("Carried out"), decide.OutcomeDropped: f.Say("Will not be carried out"),
 	}[state]
 }
 

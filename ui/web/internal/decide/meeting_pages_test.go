@@ -8,8 +8,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -21,10 +22,10 @@ func TestBoardItemThatConcernsADirector(t *testing.T) {
 	c := newBoardMeeting(t)
 	ana := c.people[0]
 	webtest.CheckPageTexts(t, ana, "/decisions/new?what=budget&board=Board", "Yes votes needed: 2", "!of all members vote")
-	id := c.do(c.ana, wish.OpenProposal{Title: "Soap", Effects: []string{"budget:Bo,9 euro,Soap"}, Meeting: c.meeting})
+	id := c.do(c.ana, decide.OpenProposal{Title: "Soap", Effects: []string{"budget:Bo,9 euro,Soap"}, Meeting: c.meeting})
 	yes := []string{"yes"}
-	votes := []wish.DirectorVote{{Director: "Ana", Choices: yes}, {Director: "Chi", Choices: yes}}
-	c.both(wish.ConcludeItem{Proposal: id, Room: &wish.BoardVotes{Votes: votes}})
+	votes := []decide.DirectorVote{{Director: "Ana", Choices: yes}, {Director: "Chi", Choices: yes}}
+	c.both(decide.ConcludeItem{Proposal: id, Room: &decide.BoardVotes{Votes: votes}})
 	for _, page := range []string{"/boards", "/decisions", "/decisions/" + id, "/meetings/" + c.meeting} {
 		webtest.CheckPageTexts(t, ana, page, "Carried, awaiting confirmation")
 	}
@@ -36,8 +37,8 @@ func TestBoardIsWarnedOfMissingDevices(t *testing.T) {
 	c := roomCoop{pollCoop: newEuroCoop(t, "Bo")}
 	c.ana, c.bo = c.houses[0], c.houses[1]
 	nodetest.Decide([]string{"board:Board,3,24,all,500 euro,5000"}, c.houses...)
-	id := c.do(c.ana, wish.ProposeWithoutDevice{Names: []string{"Pat"}, Helpers: []string{"Ana"}})
-	c.both(wish.Vote{Proposal: id, Option: "yes"})
+	id := c.do(c.ana, people.ProposeWithoutDevice{Names: []string{"Pat"}, Helpers: []string{"Ana"}})
+	c.both(decide.Vote{Proposal: id, Option: "yes"})
 	nodetest.Decide([]string{"office:Ana,board", "office:Bo,board", "office:Pat,board"}, c.houses...)
 	for _, page := range []string{"/boards", "/decisions/new?what=budget&board=Board"} {
 		webtest.CheckPageTexts(t, c.people[0], page, "approve money for", "Ask all members instead")
@@ -48,9 +49,9 @@ func TestBoardFillsTwoPostsInTheRoom(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newBoardMeeting(t)
-	id := c.do(c.ana, wish.OpenProposal{
+	id := c.do(c.ana, decide.OpenProposal{
 		Title: "Delegates", Role: "delegate", Seats: 2, Meeting: c.meeting,
-		Options: []wish.PollOption{{Person: "Chi"}, {Person: "Dee"}},
+		Options: []decide.PollOption{{Person: "Chi"}, {Person: "Dee"}},
 	})
 	var fields []string
 	for i := range 3 {
@@ -59,7 +60,7 @@ func TestBoardFillsTwoPostsInTheRoom(t *testing.T) {
 	ana, end := c.people[0], "/items/"+id+"/end"
 	proceed(ana, t, end, ana.Get(end), "close", fields...)
 	c.sync()
-	c.do(c.bo, wish.ConcludeItem{Proposal: id})
+	c.do(c.bo, decide.ConcludeItem{Proposal: id})
 	if got := c.ana.See().State.People.Holders("delegate"); len(got) != 2 {
 		t.Errorf("got %d delegates, want 2", len(got))
 	}
@@ -69,15 +70,15 @@ func TestRunOffOffersOnlyThoseWhoTied(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	id := c.do(c.ana, wish.OpenProposal{
+	id := c.do(c.ana, decide.OpenProposal{
 		Title: "Paint", Type: "approve", Meeting: c.meeting,
-		Options: []wish.PollOption{{Text: "Red"}, {Text: "Green"}, {Text: "Blue"}},
+		Options: []decide.PollOption{{Text: "Red"}, {Text: "Green"}, {Text: "Blue"}},
 	})
 	ana, at := c.people[0], "/items/"+id+"/count"
 	c.both(c.roll())
 	page := ana.PostExpecting(at, http.StatusBadRequest, "do", "sign", "total-#2", "3", "voters", "")
 	webtest.WantText(t, page, "how many people voted")
-	count := wish.SignCount{Proposal: id, Totals: []string{"Red=1", "Green=3", "Blue=3"}, Voters: 4}
+	count := decide.SignCount{Proposal: id, Totals: []string{"Red=1", "Green=3", "Blue=3"}, Voters: 4}
 	c.both(count)
 	if page = ana.Get(at); strings.Count(page, `name="again-`) != 2 || strings.Contains(page, "again-#1") {
 		t.Errorf("the run-off is not between Green and Blue:\n%s", webtest.MainText(page))
@@ -91,7 +92,7 @@ func TestAttendanceListIsAlphabetical(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	_, ana, _ := nodetest.Willow(t, true, "Zoe", "Éric")
-	got := nodetest.Ask(ana, func(v *desk.View) (names []string) {
+	got := nodetest.Ask(ana, func(v *view.View) (names []string) {
 		for _, who := range api.NewPresenter(v, words.Speaker{Language: words.English}).RoomVoters() {
 			names = append(names, who.Name)
 		}

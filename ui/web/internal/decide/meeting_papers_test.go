@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -50,12 +50,12 @@ func TestSearchFindsSignedMinutes(t *testing.T) {
 		webtest.CheckPageTexts(t, c.people[2], "/find?q="+words, want)
 	}
 	const found = "Meetings and minutes General meeting"
-	c.do(c.bo, wish.WriteMinutes{Meeting: c.meeting, Text: "José repairs the gutter."})
+	c.do(c.bo, decide.WriteMinutes{Meeting: c.meeting, Text: "José repairs the gutter."})
 	check("jose+gutter", found)
-	c.both(wish.SignMinutes{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
-	c.both(wish.CorrectMinutes{Meeting: c.meeting, Text: "It was the chimney."})
+	c.both(decide.SignMinutes{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
+	c.both(decide.CorrectMinutes{Meeting: c.meeting, Text: "It was the chimney."})
 	for m := range c.ana.See().State.Meetings.Newest() {
-		c.do(c.ana, wish.EditText{Draft: m.Doc.String(), Text: "Champagne for all."})
+		c.do(c.ana, decide.EditText{Draft: m.Doc.String(), Text: "Champagne for all."})
 	}
 	for _, words := range []string{"gutter", "chimney", "roof", "freezer"} {
 		check(words, found)
@@ -66,12 +66,12 @@ func TestSearchFindsSignedMinutes(t *testing.T) {
 func TestSecondRoundsPaperOffersOnlyThoseWhoTied(t *testing.T) {
 	t.Parallel()
 	c := newRoomCoop(t)
-	id := c.do(c.ana, wish.OpenProposal{
+	id := c.do(c.ana, decide.OpenProposal{
 		Title: "Paint", Type: "approve", Meeting: c.meeting, Seats: 2,
-		Options: []wish.PollOption{{Text: "Red"}, {Text: "Green"}, {Text: "Blue"}, {Text: "Pink"}},
+		Options: []decide.PollOption{{Text: "Red"}, {Text: "Green"}, {Text: "Blue"}, {Text: "Pink"}},
 	})
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi", "Dee"}})
-	c.both(wish.SignCount{Proposal: id, Totals: []string{"Red=4", "Green=3", "Blue=1", "Pink=3"}, Voters: 4})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi", "Dee"}})
+	c.both(decide.SignCount{Proposal: id, Totals: []string{"Red=4", "Green=3", "Blue=1", "Pink=3"}, Voters: 4})
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+id+"/ballot-papers",
 		"Second round Mark one box. 2. Green 4. Pink", "!Red", "!Blue")
 }

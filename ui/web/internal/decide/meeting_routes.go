@@ -2,8 +2,8 @@ package decide
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -18,8 +18,8 @@ var meetingSubject = kit.Subject{
 		{Path: "/meetings/calendar", Show: downloadCalendar},
 		{Path: "/meetings/{id}", Show: showMeeting, Actions: shared.WithComments(kit.Actions{
 			"attend": attendMeeting, "absent": attendMeeting, "sign": signMinutes, "correct": correctMinutes,
-			"appoint": kit.SignForm[wish.AppointOfficers]("meeting"),
-			"cancel":  kit.SignForm[wish.CancelMeeting]("meeting"),
+			"appoint": kit.SignForm[decide.AppointOfficers]("meeting"),
+			"cancel":  kit.SignForm[decide.CancelMeeting]("meeting"),
 		})},
 		{Path: "/meetings/{id}/minutes", Show: showMinutes},
 		{Path: "/meetings/{id}/proof", Show: downloadMeetingProof, Actions: kit.Actions{"stay": kit.ReloadPage}},
@@ -42,13 +42,13 @@ var meetingSubject = kit.Subject{
 			{Menu: kit.DecisionsMenu, Path: "/outcomes", Label: f.Say("Outcomes")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		tab, heading := kit.DecisionsMenu, f.Say("Meetings")
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskMeetingSoon:   {Tab: tab, Heading: heading, Action: f.Say("View agenda")},
-			desk.TaskMeetingAttend: {Tab: tab, Heading: heading, Action: f.Say("Record attendance")},
-			desk.TaskMeetingSign:   {Tab: tab, Heading: heading, Action: f.Say("Review the minutes")},
-			desk.TaskOutcome: {
+		return map[view.TaskKind]kit.TaskStyle{
+			decide.TaskMeetingSoon:   {Tab: tab, Heading: heading, Action: f.Say("View agenda")},
+			decide.TaskMeetingAttend: {Tab: tab, Heading: heading, Action: f.Say("Record attendance")},
+			decide.TaskMeetingSign:   {Tab: tab, Heading: heading, Action: f.Say("Review the minutes")},
+			decide.TaskOutcome: {
 				Tab: tab, Heading: f.Say("Outcomes"), Action: f.Say("Report progress"),
 				Path: func(t api.Task) string { return "/outcomes/" + t.Proposal.ID.String() },
 			},

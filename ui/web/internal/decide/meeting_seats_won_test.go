@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -12,17 +12,17 @@ func TestMeetingIsWarnedOfASecondSeat(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	seat := wish.OpenProposal{
+	seat := decide.OpenProposal{
 		Title: "First seat", Role: "moderator", Type: "approve", Meeting: c.meeting, Stay: []string{"Ana"},
-		Options: []wish.PollOption{{Person: "Chi"}, {Person: "Dee"}},
+		Options: []decide.PollOption{{Person: "Chi"}, {Person: "Dee"}},
 	}
 	first := c.do(c.ana, seat)
 	seat.Title = "Second seat"
 	second, totals := c.do(c.ana, seat), []string{"Chi=1", "Dee=3"}
 	c.both(c.roll())
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+second, "!has already won")
-	c.both(wish.SignCount{Proposal: first, Totals: totals, Voters: 4})
+	c.both(decide.SignCount{Proposal: first, Totals: totals, Voters: 4})
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+second, "Dee has already won", "!Chi has already won")
-	c.both(wish.SignCount{Proposal: second, Totals: totals, Voters: 4})
+	c.both(decide.SignCount{Proposal: second, Totals: totals, Voters: 4})
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+second, "Dee has won two seats")
 }

@@ -12,15 +12,16 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
 // taskDecided passes a proposal that gives someone a task.
 func taskDecided(who string, all ...*nodetest.House) string {
 	effects := []string{"task:" + who + ",Get three quotes"}
-	id := all[0].Does(wish.OpenProposal{Title: "Repair the roof", Effects: effects})
+	id := all[0].Does(decide.OpenProposal{Title: "Repair the roof", Effects: effects})
 	nodetest.AwaitSame(all...)
 	for _, h := range all {
 		if p, _ := h.See().State.Proposals.Proposals.Get(id); p.Status == proposal.StatusOpen {
@@ -35,13 +36,13 @@ func meetingPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	id, decision := webtest.BeginMeeting(ana), taskDecided("Ana", ana, bo)
-	ana.Does(wish.ReportOutcome{Proposal: decision, Text: "Two quotes are in", Progress: new(40)})
-	ana.Votes(ana.Does(wish.OpenProposal{Title: "Buy a freezer", Meeting: id}), proposal.Yes)
-	comment := ana.Does(wish.Comment{About: id, Text: "@Bo, can you bring the keys?"}).String()
+	ana.Does(decide.ReportOutcome{Proposal: decision, Text: "Two quotes are in", Progress: new(40)})
+	ana.Votes(ana.Does(decide.OpenProposal{Title: "Buy a freezer", Meeting: id}), proposal.Yes)
+	comment := ana.Does(market.Comment{About: id, Text: "@Bo, can you bring the keys?"}).String()
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.Reply{Comment: comment, Text: "Yes."})
-	bo.Does(wish.React{Comment: comment, Emoji: "agree"})
-	bo.Does(wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
+	bo.Does(decide.Reply{Comment: comment, Text: "Yes."})
+	bo.Does(decide.React{Comment: comment, Emoji: "agree"})
+	bo.Does(decide.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
 	nodetest.AwaitSame(ana, bo)
 	a := webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
@@ -64,10 +65,10 @@ func meetingForms(t *testing.T, covered map[string]bool) {
 	page = "/meetings/" + id
 	a.Send(page, "attend")
 	a.Send(page, "sign", "present", me)
-	ana.Does(wish.Comment{About: id, Text: "Welcome"})
+	ana.Does(market.Comment{About: id, Text: "Welcome"})
 	a.Send(page, "react", "emoji", "agree")
 	a.Send(page, "reply", "reply", "Thanks")
-	a.Send("/drafts/"+ana.Does(wish.DraftProposal{Title: "Rules"}).String(), "say", "comment", "Too short")
+	a.Send("/drafts/"+ana.Does(decide.DraftProposal{Title: "Rules"}).String(), "say", "comment", "Too short")
 	a.Send("/outcomes/"+taskDecided("Ana", ana, others[0]), "", "progress", "10")
 }
 
@@ -78,7 +79,7 @@ func TestMeetingEndsInSignedMinutes(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	id := webtest.BeginMeeting(ana)
 	page := "/meetings/" + id
-	ana.Votes(ana.Does(wish.OpenProposal{Title: "Buy a *freezer*", Meeting: id}), proposal.Yes)
+	ana.Votes(ana.Does(decide.OpenProposal{Title: "Buy a *freezer*", Meeting: id}), proposal.Yes)
 	nodetest.AwaitSame(ana, bo)
 	webtest.CheckPageTexts(t, b, "/", "Record attendance", "Review the minutes")
 	a.Post(page, "do", "attend")
@@ -89,7 +90,7 @@ func TestMeetingEndsInSignedMinutes(t *testing.T) {
 		return f
 	}
 	stale := form(a)
-	bo.Does(wish.WriteMinutes{Meeting: id, Text: "The roof leaks.\n## Signatures <img src=x>"})
+	bo.Does(decide.WriteMinutes{Meeting: id, Text: "The roof leaks.\n## Signatures <img src=x>"})
 	b.Submit(form(b))
 	nodetest.AwaitSame(ana, bo)
 	if answer := webtest.MainText(a.Submit(stale)); !strings.Contains(answer, "have changed since you read them") {
@@ -104,7 +105,7 @@ func TestMeetingEndsInSignedMinutes(t *testing.T) {
 	a.Submit(form(a))
 	nodetest.AwaitSame(ana, bo)
 	webtest.CheckPageTexts(t, b, page, "Minutes signed", "present or represented: 2 of 2", "!Sign these minutes")
-	ana.Refuses(wish.WriteMinutes{Meeting: id, Text: "Other"}, "meeting/final")
+	ana.Refuses(decide.WriteMinutes{Meeting: id, Text: "Other"}, "meeting/final")
 
 	markdown := a.Get(page + "/minutes?format=markdown")
 	for _, want := range []string{
@@ -115,7 +116,7 @@ func TestMeetingEndsInSignedMinutes(t *testing.T) {
 			t.Errorf("want %q in:\n%s", want, markdown)
 		}
 	}
-	ana.Does(wish.Comment{About: id, Text: "A later record does not change the evidence."})
+	ana.Does(market.Comment{About: id, Text: "A later record does not change the evidence."})
 	records := regexp.MustCompile(`audit file:\*\* (\d+)`).FindStringSubmatch(markdown)[1]
 	evidence := []byte(a.Get(page + "/proof?records=" + records))
 	if sum := fmt.Sprintf("%x", sha256.Sum256(evidence)); !strings.Contains(markdown, sum) {
@@ -125,7 +126,7 @@ func TestMeetingEndsInSignedMinutes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if m, _ := desk.FindMeeting(audited.State(), id); !m.Final {
+	if m, _ := decide.FindMeeting(audited.State(), id); !m.Final {
 		t.Error("the evidence lacks the signatures")
 	}
 	for _, want := range []string{"DESCRIPTION:1. The roof\\n2. Any", "SUMMARY:Voting ends: Buy a *freezer*\r\n", "DTEND:"} {
@@ -140,9 +141,9 @@ func TestDiscussionFollowsADraftToItsProposal(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
-	draft := ana.Does(wish.DraftProposal{Title: "Opening hours", Text: "Open daily"}).String()
+	draft := ana.Does(decide.DraftProposal{Title: "Opening hours", Text: "Open daily"}).String()
 	page := "/drafts/" + draft
-	first := ana.Does(wish.Comment{About: draft, Text: "What does @bo think?"})
+	first := ana.Does(market.Comment{About: draft, Text: "What does @bo think?"})
 	nodetest.AwaitSame(ana, bo)
 	webtest.CheckPageTexts(t, b, "/news", "mentioned you")
 	b.Post(page, "do", "reply", "to", first.String(), "reply", "Not on Sundays")
@@ -152,9 +153,9 @@ func TestDiscussionFollowsADraftToItsProposal(t *testing.T) {
 	webtest.CheckPageTexts(t, a, "/news", "replied to your comment")
 	webtest.CheckPageTexts(t, a, page, "What does @Bo think?", "Not on Sundays", "Not sure: ", "!I agree: ")
 
-	decision := ana.Does(wish.OpenProposal{Draft: draft}).String()
-	ana.Does(wish.Erase{ID: first.String()})
-	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Comments.Has(first) })
+	decision := ana.Does(decide.OpenProposal{Draft: draft}).String()
+	ana.Does(market.Erase{ID: first.String()})
+	ana.Await("the erasure", func(v *view.View) bool { return !v.State.Comments.Has(first) })
 	webtest.CheckPageTexts(t, a, "/decisions/"+decision, "Not on Sundays", "!What does")
 }
 
@@ -165,7 +166,7 @@ func TestOutcomeIsReviewedAndEnded(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	id := taskDecided("Bo", ana, bo)
 	page := "/outcomes/" + id
-	ana.Refuses(wish.ReportOutcome{Proposal: id, State: "done"}, "outcome/not-owner")
+	ana.Refuses(decide.ReportOutcome{Proposal: id, State: "done"}, "outcome/not-owner")
 	webtest.CheckPageTexts(t, b, "/", "gives you a task")
 	b.Post(page, "progress", "40", "review", bo.Now().AddDate(0, 0, 2).Format(time.DateOnly), "text", "Two are in")
 	webtest.CheckPageTexts(t, b, "/", "!Report progress")

@@ -6,8 +6,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -27,9 +28,9 @@ func TestSuggestedTitleFollowsTheAmount(t *testing.T) {
 		}
 	}
 
-	cmd := wish.OpenProposal{Meeting: webtest.BeginMeeting(ana), Effects: []string{"budget:Bo,900 euro,Roof"}}
-	_ = ana.Node.Read(t.Context(), func(v *desk.View) {
-		terms, _ := cmd.Terms(wish.NewAuthor(v))
+	cmd := decide.OpenProposal{Meeting: webtest.BeginMeeting(ana), Effects: []string{"budget:Bo,900 euro,Roof"}}
+	_ = ana.Node.Read(t.Context(), func(v *view.View) {
+		terms, _ := cmd.Terms(service.NewAuthor(v))
 		cmd.Title = api.NewPresenter(v, words.Speaker{Language: words.Window}).AutomaticTitle(terms.Effects)
 	})
 	id := ana.Does(cmd)

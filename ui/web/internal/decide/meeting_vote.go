@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/ledger"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -105,7 +105,7 @@ func possibleCandidates(pr *api.Presenter, role string) []api.Who {
 }
 
 func amendItem(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.AmendItem](v, "proposal")
+	cmd, err := kit.DecodeForm[decide.AmendItem](v, "proposal")
 	cmd.Amounts = v.PostForm["amount"]
 	if err != nil {
 		return "", err
@@ -114,13 +114,13 @@ func amendItem(v *kit.Request) (string, error) {
 }
 
 func nominateCandidate(v *kit.Request) (string, error) {
-	return v.Sign(wish.NominateCandidate{
+	return v.Sign(decide.NominateCandidate{
 		Proposal: v.PathValue("id"), Person: v.Typed("person"), Withdraw: v.Typed("do") == "stand-down",
 	})
 }
 
 func voteByProxy(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.VoteByProxy](v, "proposal")
+	cmd, err := kit.DecodeForm[decide.VoteByProxy](v, "proposal")
 	if err == nil {
 		cmd.Choices, err = ballotChoices(v)
 	}

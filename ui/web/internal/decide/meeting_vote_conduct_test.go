@@ -9,8 +9,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -24,14 +25,14 @@ func newBoardMeeting(t *testing.T) roomCoop {
 	page := c.people[0].Post("/meetings/new", "title", "Board meeting", "board", "Board", "day", begun.Format(time.DateOnly),
 		"start", begun.Format("15:04"), "agenda", "1. The lease", "chair", "Ana", "secretary", "Bo")
 	c.meeting = strings.TrimPrefix(webtest.PagePath(page), "/meetings/")
-	c.motion = c.do(c.ana, wish.OpenProposal{Title: "A freezer", Effects: []string{"budget:Dee,90 euro,Freezer"}, Meeting: c.meeting})
+	c.motion = c.do(c.ana, decide.OpenProposal{Title: "A freezer", Effects: []string{"budget:Dee,90 euro,Freezer"}, Meeting: c.meeting})
 	return c
 }
 
 func (c roomCoop) id(i int) string { return c.houses[i].See().Me.ID.String() }
 
 func (c roomCoop) signMinutes(present ...string) {
-	c.both(wish.SignMinutes{Meeting: c.meeting, Present: present})
+	c.both(decide.SignMinutes{Meeting: c.meeting, Present: present})
 }
 
 func TestBoardMeetingMinutesDissent(t *testing.T) {
@@ -39,9 +40,9 @@ func TestBoardMeetingMinutesDissent(t *testing.T) {
 	t.Parallel()
 	c := newBoardMeeting(t)
 	ana, bo, chi := c.people[0], c.people[1], c.people[2]
-	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
-	changed := wish.BoardVotes{Votes: []wish.DirectorVote{{Director: "Ana", Choices: []string{"no"}}}}
-	c.bo.Refuses(wish.ConcludeItem{Proposal: c.motion, Room: &changed}, "board/voted-in-app")
+	c.both(decide.Vote{Proposal: c.motion, Option: "yes"})
+	changed := decide.BoardVotes{Votes: []decide.DirectorVote{{Director: "Ana", Choices: []string{"no"}}}}
+	c.bo.Refuses(decide.ConcludeItem{Proposal: c.motion, Room: &changed}, "board/voted-in-app")
 	end := "/items/" + c.motion + "/end"
 	webtest.CheckPageTexts(t, ana, end, "A freezer", "Not voted: Chi", "Votes in the room", "!Dee")
 	proceed(ana, t, end, ana.Get(end), "close", "vote-"+c.id(2), "no", "reason-"+c.id(2), "Too dear")
@@ -51,11 +52,11 @@ func TestBoardMeetingMinutesDissent(t *testing.T) {
 	c.sync()
 	webtest.CheckPageTexts(t, chi, "/news", "recorded your vote")
 
-	post := c.do(c.ana, wish.OpenProposal{
-		Title: "Chair", Role: "chair", Meeting: c.meeting, Options: []wish.PollOption{{Person: "Ana"}, {Person: "Chi"}},
+	post := c.do(c.ana, decide.OpenProposal{
+		Title: "Chair", Role: "chair", Meeting: c.meeting, Options: []decide.PollOption{{Person: "Ana"}, {Person: "Chi"}},
 	})
-	c.do(c.ana, wish.ConcludeItem{Proposal: post, Room: &wish.BoardVotes{Papers: []string{"Chi=2", "none=1"}}})
-	c.do(c.bo, wish.ConcludeItem{Proposal: post})
+	c.do(c.ana, decide.ConcludeItem{Proposal: post, Room: &decide.BoardVotes{Papers: []string{"Chi=2", "none=1"}}})
+	c.do(c.bo, decide.ConcludeItem{Proposal: post})
 	c.signMinutes("Ana", "Bo", "Chi")
 	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Quorate: 3 of 3", "(in the room): Too dear",
 		"Paper ballot, counted by Ana and Bo", "None of these1", "!Addendum")
@@ -68,9 +69,9 @@ func TestMinutesListThoseWhoLeftAfterACount(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
-	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
+	c.both(decide.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
 	c.signMinutes()
 	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Ana, Bo, Chi")
 }
@@ -79,10 +80,10 @@ func TestCountAndMinutesMarkAWithdrawnCandidate(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	c.do(c.houses[3], wish.NominateCandidate{Proposal: c.election, Withdraw: true})
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
+	c.do(c.houses[3], decide.NominateCandidate{Proposal: c.election, Withdraw: true})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+c.election+"/count", "Dee · No longer a candidate")
-	c.both(wish.SignCount{Proposal: c.election, Papers: "1\n1\n1"})
+	c.both(decide.SignCount{Proposal: c.election, Papers: "1\n1\n1"})
 	c.signMinutes()
 	webtest.CheckPageTexts(t, c.people[3], "/meetings/"+c.meeting+"/minutes", "Dee (no longer a candidate)")
 }
@@ -91,13 +92,13 @@ func TestEndOfVoteIsPreviewed(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	pat := c.do(c.ana, wish.ProposeWithoutDevice{Names: []string{"Pat"}, Helpers: []string{"Ana"}})
+	pat := c.do(c.ana, people.ProposeWithoutDevice{Names: []string{"Pat"}, Helpers: []string{"Ana"}})
 	for _, h := range c.houses[:3] {
-		c.do(h, wish.Vote{Proposal: pat, Option: "yes"})
+		c.do(h, decide.Vote{Proposal: pat, Option: "yes"})
 	}
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Pat"}})
-	c.do(c.bo, wish.Vote{Proposal: c.motion, Option: "yes"})
-	c.do(c.houses[3], wish.Vote{Proposal: c.motion, Option: "yes"})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Pat"}})
+	c.do(c.bo, decide.Vote{Proposal: c.motion, Option: "yes"})
+	c.do(c.houses[3], decide.Vote{Proposal: c.motion, Option: "yes"})
 	webtest.CheckPageTexts(t, c.people[0], "/items/"+c.motion+"/end", "Not voted:", "too few members voted for it themselves",
 		"unable to vote in the app: Pat", "show of hands")
 	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting, "It lapses when the minutes are final", "Its 2 votes so far")
@@ -108,9 +109,9 @@ func TestNoticeKeepsWhatWasAnnounced(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	c.do(c.ana, wish.AmendItem{Proposal: c.motion, Amounts: []string{"700 euro"}})
+	c.do(c.ana, decide.AmendItem{Proposal: c.motion, Amounts: []string{"700 euro"}})
 	c.both(c.roll())
-	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=4"}})
+	c.both(decide.SignCount{Proposal: c.motion, Totals: []string{"yes=4"}})
 	c.signMinutes()
 	at := "/meetings/" + c.meeting
 	webtest.CheckPageTexts(t, c.people[2], at+"/notice", "900.00", "!Resolved", "At least 3 people must vote in favour")
@@ -122,17 +123,17 @@ func TestBallotOffersNoneOfThese(t *testing.T) {
 	t.Parallel()
 	c := newRoomCoop(t)
 	at, bo := "/decisions/"+c.election, c.people[1]
-	c.do(c.houses[3], wish.NominateCandidate{Proposal: c.election, Withdraw: true})
-	c.bo.Refuses(wish.CastBallot{Proposal: c.election, Choices: []string{"Dee"}}, "vote/stood-down")
-	c.bo.Refuses(wish.CastBallot{Proposal: c.election, Choices: []string{"Chi", "none"}}, "choice/none-alone")
+	c.do(c.houses[3], decide.NominateCandidate{Proposal: c.election, Withdraw: true})
+	c.bo.Refuses(decide.CastBallot{Proposal: c.election, Choices: []string{"Dee"}}, "vote/stood-down")
+	c.bo.Refuses(decide.CastBallot{Proposal: c.election, Choices: []string{"Chi", "none"}}, "choice/none-alone")
 	if strings.Contains(bo.Get(at), `name="place-2"`) {
 		t.Error("the ballot has the candidate who withdrew")
 	}
 	webtest.WantText(t, bo.PostExpecting(at, http.StatusBadRequest, "do", "vote", "opposable", "yes"), "None of these")
 	bo.Post(at, "do", "vote", "opposable", "yes", "option", "none")
-	c.do(c.houses[2], wish.CastBallot{Proposal: c.election, Choices: []string{"Chi"}})
-	c.do(c.houses[3], wish.CastBallot{Proposal: c.election, Choices: []string{"no"}})
-	c.both(wish.ConcludeItem{Proposal: c.election})
+	c.do(c.houses[2], decide.CastBallot{Proposal: c.election, Choices: []string{"Chi"}})
+	c.do(c.houses[3], decide.CastBallot{Proposal: c.election, Choices: []string{"no"}})
+	c.both(decide.ConcludeItem{Proposal: c.election})
 	c.closeAfter(15 * 24 * time.Hour)
 	webtest.CheckPageTexts(t, bo, at, "Nobody is elected", "Votes for none of them: 2 of 3", "Too little support")
 }
@@ -144,13 +145,13 @@ func TestLaterResultsAreAddenda(t *testing.T) {
 	_, c := newOldCoop(t, 3)
 	ana, bo := c.ana, c.bo
 	c.meeting = c.beginEarlierMeeting()
-	c.motion = c.doEarlier(ana, wish.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
-	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
-	c.both(nodetest.AsEarlierRelease(wish.ConcludeItem{Proposal: c.motion}))
-	c.doEarlier(bo, wish.SignMinutes{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
-	c.do(ana, wish.Vote{Proposal: c.motion, Option: "no"})
-	c.doEarlier(ana, wish.SignMinutes{Meeting: c.meeting})
-	c.doEarlier(bo, wish.Rename{Name: "Bob"})
+	c.motion = c.doEarlier(ana, decide.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
+	c.both(decide.Vote{Proposal: c.motion, Option: "yes"})
+	c.both(nodetest.AsEarlierRelease(decide.ConcludeItem{Proposal: c.motion}))
+	c.doEarlier(bo, decide.SignMinutes{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
+	c.do(ana, decide.Vote{Proposal: c.motion, Option: "no"})
+	c.doEarlier(ana, decide.SignMinutes{Meeting: c.meeting})
+	c.doEarlier(bo, people.Rename{Name: "Bob"})
 	c.closeAfter(15 * 24 * time.Hour)
 
 	text := webtest.MainText(c.people[0].Get("/meetings/" + c.meeting + "/minutes"))
@@ -187,12 +188,12 @@ func TestHallWithoutTellersHasTheSameResults(t *testing.T) {
 		all := append([]*nodetest.House{teller}, hall...)
 		nodetest.Decide([]string{"bylaw:meeting-decides=votes-cast", "office:Bo,scrutineer", "office:Chi,scrutineer"}, all...)
 		c := roomCoop{pollCoop: pollCoop{houses: all}, ana: hall[0], bo: hall[1]}
-		c.meeting = c.do(c.ana, wish.CallMeeting{
+		c.meeting = c.do(c.ana, decide.CallMeeting{
 			Title: "AGM", Start: c.ana.Now().AddDate(0, 0, 15).Format(time.RFC3339), Agenda: "All", Secretary: "Chi",
 		})
-		c.motion = c.do(c.ana, wish.OpenProposal{Title: "Freezer", Effects: []string{"budget:Eli,90 euro,Freezer"}, Meeting: c.meeting})
-		c.election = c.do(c.ana, wish.OpenProposal{
-			Title: "Cook", Role: "cook", Type: "approve", Meeting: c.meeting, Options: []wish.PollOption{{Person: "Dee"}},
+		c.motion = c.do(c.ana, decide.OpenProposal{Title: "Freezer", Effects: []string{"budget:Eli,90 euro,Freezer"}, Meeting: c.meeting})
+		c.election = c.do(c.ana, decide.OpenProposal{
+			Title: "Cook", Role: "cook", Type: "approve", Meeting: c.meeting, Options: []decide.PollOption{{Person: "Dee"}},
 		})
 		if run == 1 {
 			street.Part(teller)
@@ -202,11 +203,11 @@ func TestHallWithoutTellersHasTheSameResults(t *testing.T) {
 			h.Sleep(15*24*time.Hour + time.Hour)
 		}
 		for i, h := range hall {
-			c.do(h, wish.Vote{Proposal: c.motion, Option: []string{"yes", "no"}[i/3]})
+			c.do(h, decide.Vote{Proposal: c.motion, Option: []string{"yes", "no"}[i/3]})
 		}
-		c.both(wish.ConcludeItem{Proposal: c.motion})
-		c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Bo", "Chi", "Dee", "Eli"}})
-		c.both(wish.SignCount{Proposal: c.election, Totals: []string{"Dee=2"}, Voters: 3, None: 1, Spoiled: 1})
+		c.both(decide.ConcludeItem{Proposal: c.motion})
+		c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Bo", "Chi", "Dee", "Eli"}})
+		c.both(decide.SignCount{Proposal: c.election, Totals: []string{"Dee=2"}, Voters: 3, None: 1, Spoiled: 1})
 		c.signMinutes()
 		if c.houses = all; run == 1 {
 			street.Meet(all...)
@@ -234,10 +235,10 @@ func TestSecretResultsComeWhileTheRoomWaits(t *testing.T) {
 		at := s.start("simple", "title", "Close on Mondays", "meeting", c.meeting)
 		id := strings.TrimPrefix(at, "/decisions/")
 		for _, h := range c.houses {
-			c.do(h, wish.Vote{Proposal: id, Option: "yes"})
+			c.do(h, decide.Vote{Proposal: id, Option: "yes"})
 		}
-		c.both(wish.ConcludeItem{Proposal: id})
-		c.ana.Await("the result", func(v *desk.View) bool { return v.State.Proposals.Undecided.Len() == 0 })
+		c.both(decide.ConcludeItem{Proposal: id})
+		c.ana.Await("the result", func(v *view.View) bool { return v.State.Proposals.Undecided.Len() == 0 })
 		if p := s.proposal(at); p.Status != "passed" || p.Yes != 5 {
 			t.Errorf("got %s with %d votes", p.Status, p.Yes)
 		}
@@ -246,20 +247,20 @@ func TestSecretResultsComeWhileTheRoomWaits(t *testing.T) {
 
 func conductPages(t *testing.T, ctx context.Context) {
 	c := newBoardMeeting(t)
-	c.do(c.ana, wish.Vote{Proposal: c.motion, Option: "yes"})
-	second := c.do(c.ana, wish.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
-	c.do(c.bo, wish.ConcludeItem{Proposal: second, Room: &wish.BoardVotes{Votes: []wish.DirectorVote{
+	c.do(c.ana, decide.Vote{Proposal: c.motion, Option: "yes"})
+	second := c.do(c.ana, decide.OpenProposal{Title: "Close on Mondays", Meeting: c.meeting})
+	c.do(c.bo, decide.ConcludeItem{Proposal: second, Room: &decide.BoardVotes{Votes: []decide.DirectorVote{
 		{Director: "Bo", Choices: []string{"yes"}}, {Director: "Chi", Choices: []string{"no"}, Reason: "It is our best day"},
 	}}})
 	a, board := c.people[0], c.meeting
 	c.meeting = webtest.BeginMeeting(c.ana)
 	election := c.addElection("approve")
-	c.do(c.bo, wish.CastBallot{Proposal: election, Choices: []string{"none"}})
-	c.both(wish.ConcludeItem{Proposal: election})
+	c.do(c.bo, decide.CastBallot{Proposal: election, Choices: []string{"none"}})
+	c.both(decide.ConcludeItem{Proposal: election})
 	c.signMinutes("Ana", "Bo")
-	c.do(c.houses[2], wish.CastBallot{Proposal: election, Choices: []string{"Chi"}})
-	c.both(wish.CorrectMinutes{Meeting: c.meeting, Text: "Chi attended too."})
-	c.do(c.bo, wish.CorrectMinutes{Meeting: c.meeting, Text: "The roof is 30 years old."})
+	c.do(c.houses[2], decide.CastBallot{Proposal: election, Choices: []string{"Chi"}})
+	c.both(decide.CorrectMinutes{Meeting: c.meeting, Text: "Chi attended too."})
+	c.do(c.bo, decide.CorrectMinutes{Meeting: c.meeting, Text: "The roof is 30 years old."})
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
 		"board-meeting": "/meetings/" + board, "board-end": "/items/" + c.motion + "/end",
@@ -279,9 +280,9 @@ func conductForms(t *testing.T, covered map[string]bool) {
 	a.Send("/meetings/"+c.meeting, "correct", "correction", "Chi attended too.")
 
 	c = newRoomCoop(t)
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
-	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
-	c.both(wish.DemandVote{Proposal: c.motion})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}})
+	c.both(decide.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
+	c.both(decide.DemandVote{Proposal: c.motion})
 	webtest.CheckPageTexts(t, c.people[2], "/", "you can confirm it")
 	webtest.FormTrial{User: c.people[2], T: t, Covered: covered}.Send("/items/"+c.motion, "witness")
 }
@@ -291,9 +292,9 @@ func TestDirectorsConfirmAVoteInTheRoom(t *testing.T) {
 	t.Parallel()
 	c := newBoardMeeting(t)
 	at, yes := "/items/"+c.motion, []string{"yes"}
-	c.do(c.ana, wish.AppointOfficers{Meeting: c.meeting, Chair: "Ana", Secretary: "Dee"}) // who is no director
+	c.do(c.ana, decide.AppointOfficers{Meeting: c.meeting, Chair: "Ana", Secretary: "Dee"}) // who is no director
 	c.bo = c.houses[3]
-	c.both(wish.ConcludeItem{Proposal: c.motion, Room: &wish.BoardVotes{Votes: []wish.DirectorVote{
+	c.both(decide.ConcludeItem{Proposal: c.motion, Room: &decide.BoardVotes{Votes: []decide.DirectorVote{
 		{Director: "Ana", Choices: yes}, {Director: "Bo", Choices: yes}, {Director: "Chi", Choices: []string{"no"}},
 	}}})
 	chi := c.people[2]
@@ -312,11 +313,11 @@ func TestBoardIsToldWhyADirectorElectCannotVote(t *testing.T) {
 	c := newBoardMeeting(t)
 	nodetest.Decide([]string{"bylaw:meeting-decides=votes-cast", "office:Ana,scrutineer", "office:Bo,scrutineer"}, c.houses...)
 	annual := webtest.BeginMeeting(c.ana)
-	election := c.do(c.ana, wish.OpenProposal{
-		Title: "A director", Role: "board", Meeting: annual, Options: []wish.PollOption{{Person: "Dee"}, {Person: "Chi"}},
+	election := c.do(c.ana, decide.OpenProposal{
+		Title: "A director", Role: "board", Meeting: annual, Options: []decide.PollOption{{Person: "Dee"}, {Person: "Chi"}},
 	})
-	c.both(wish.SignAttendance{Meeting: annual, Present: []string{"Ana", "Bo", "Chi"}})
-	c.both(wish.SignCount{Proposal: election, Papers: "Dee\nDee\nDee"})
-	votes := wish.BoardVotes{Votes: []wish.DirectorVote{{Director: "Dee", Choices: []string{"yes"}}}}
-	c.ana.Refuses(wish.ConcludeItem{Proposal: c.motion, Room: &votes}, "board/not-seated")
+	c.both(decide.SignAttendance{Meeting: annual, Present: []string{"Ana", "Bo", "Chi"}})
+	c.both(decide.SignCount{Proposal: election, Papers: "Dee\nDee\nDee"})
+	votes := decide.BoardVotes{Votes: []decide.DirectorVote{{Director: "Dee", Choices: []string{"yes"}}}}
+	c.ana.Refuses(decide.ConcludeItem{Proposal: c.motion, Room: &votes}, "board/not-seated")
 }

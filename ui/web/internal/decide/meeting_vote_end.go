@@ -8,7 +8,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -101,18 +101,18 @@ func (d endVotePage) OnPaper() bool {
 
 // endVote signs the votes in the form. With do=confirm, it signs those of the other officer.
 func endVote(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.ConcludeItem](v, "proposal")
+	cmd, err := kit.DecodeForm[decide.ConcludeItem](v, "proposal")
 	if err != nil {
 		return "", err
 	}
-	cmd.Room = &wish.BoardVotes{Confirm: v.Typed("confirm"), CastingVote: v.Typed("casting")}
+	cmd.Room = &decide.BoardVotes{Confirm: v.Typed("confirm"), CastingVote: v.Typed("casting")}
 	if v.Typed("do") != "confirm" {
-		cmd.Room.Votes, cmd.Room.Papers = []wish.DirectorVote{}, postedPairs(v, "total-")
+		cmd.Room.Votes, cmd.Room.Papers = []decide.DirectorVote{}, postedPairs(v, "total-")
 		for _, f := range v.FilledFields("vote-") {
 			director, _, _ := strings.Cut(f.Name, ".") // the fields for further seats are numbered
-			i := slices.IndexFunc(cmd.Room.Votes, func(o wish.DirectorVote) bool { return o.Director == director })
+			i := slices.IndexFunc(cmd.Room.Votes, func(o decide.DirectorVote) bool { return o.Director == director })
 			if i < 0 {
-				vote := wish.DirectorVote{Director: director, Reason: v.Typed("reason-" + director)}
+				vote := decide.DirectorVote{Director: director, Reason: v.Typed("reason-" + director)}
 				i, cmd.Room.Votes = len(cmd.Room.Votes), append(cmd.Room.Votes, vote)
 			}
 			cmd.Room.Votes[i].Choices = append(cmd.Room.Votes[i].Choices, f.Value)

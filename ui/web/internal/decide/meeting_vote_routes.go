@@ -1,8 +1,8 @@
 package decide
 
 import (
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -16,20 +16,20 @@ var roomSubject = kit.Subject{
 		{Path: "/meetings/{id}/election", Show: showMeetingElection, Actions: kit.Actions{"": addMeetingElection}},
 		{Path: "/meetings/{id}/chair", Show: showChair},
 		{Path: "/meetings/{id}/roll", Show: showRoll, Actions: kit.Actions{
-			"sign": signRoll, "confirm": kit.SignForm[wish.SignAttendance]("meeting"),
+			"sign": signRoll, "confirm": kit.SignForm[decide.SignAttendance]("meeting"),
 		}},
 		{Path: "/items/{id}", Show: showItem, Actions: kit.Actions{
 			"close": endVote, "proxy": voteByProxy,
 			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate,
-			"witness":  kit.SignForm[wish.WitnessCount]("proposal"),
-			"reorder":  kit.SignForm[wish.ReorderItem]("proposal"),
-			"demand":   kit.SignForm[wish.DemandVote]("proposal"),
-			"postpone": kit.SignForm[wish.PostponeItem]("proposal"),
+			"witness":  kit.SignForm[decide.WitnessCount]("proposal"),
+			"reorder":  kit.SignForm[decide.ReorderItem]("proposal"),
+			"demand":   kit.SignForm[decide.DemandVote]("proposal"),
+			"postpone": kit.SignForm[decide.PostponeItem]("proposal"),
 		}, Consents: []string{"close", "proxy"}},
 		{Path: "/items/{id}/end", Show: showEndOfVote, Actions: kit.Actions{"close": endVote, "confirm": endVote},
 			Consents: []string{"close", "confirm"}},
 		{Path: "/items/{id}/count", Show: showRoomCount, Actions: kit.Actions{
-			"sign": signRoomCount, "remove": removeResult, "confirm": kit.SignForm[wish.SignCount]("proposal"),
+			"sign": signRoomCount, "remove": removeResult, "confirm": kit.SignForm[decide.SignCount]("proposal"),
 		}, Consents: []string{"sign", "confirm"}},
 	},
 	Tab: kit.DecisionsMenu,
@@ -39,11 +39,11 @@ var roomSubject = kit.Subject{
 		"meeting/start": {"end"}, "room/total": {"total-*", "again-*"}, "member/none": {"holder-*"},
 		"vote/reason-length": {"reason-*"}, "room/no-voters": {"voters"},
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		tab, heading := kit.DecisionsMenu, f.Say("Meetings")
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskRoomSign: {Tab: tab, Heading: heading, Action: f.Say("Check and sign"), Path: roomTaskPath},
-			desk.TaskRoomResult: {
+		return map[view.TaskKind]kit.TaskStyle{
+			decide.TaskRoomSign: {Tab: tab, Heading: heading, Action: f.Say("Check and sign"), Path: roomTaskPath},
+			decide.TaskRoomResult: {
 				Tab: tab, Heading: heading, Action: f.Say("Check the result"), Path: roomTaskPath, FoldFrom: 2,
 			},
 		}

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/format/charset"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -63,7 +63,7 @@ func postedPairs(v *kit.Request, prefix string) (all []string) {
 }
 
 func signRoll(v *kit.Request) (string, error) {
-	return v.Sign(wish.SignAttendance{
+	return v.Sign(decide.SignAttendance{
 		Meeting: v.PathValue("id"), Present: v.PostForm["present"], Proxies: postedPairs(v, "holder-"),
 	})
 }
@@ -147,7 +147,7 @@ func (d roomCountPage) Papers() string {
 }
 
 func signRoomCount(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.SignCount](v, "proposal")
+	cmd, err := kit.DecodeForm[decide.SignCount](v, "proposal")
 	cmd.Totals, cmd.RunOff, cmd.OnPaper = postedPairs(v, "total-"), postedPairs(v, "again-"), v.Typed("how") == "paper"
 	cmd.FromApp = v.Typed("app") == "add"
 	cmd.KeepList = true
@@ -180,5 +180,5 @@ func (d roomCountPage) AppVotes() string {
 }
 
 func removeResult(v *kit.Request) (string, error) {
-	return v.Sign(wish.SignCount{Proposal: v.PathValue("id"), Remove: true})
+	return v.Sign(decide.SignCount{Proposal: v.PathValue("id"), Remove: true})
 }

@@ -10,8 +10,10 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/people"
+	"coop/node/service/years"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -58,14 +60,14 @@ func (g *generalMeeting) prepare() {
 		"bylaw:meeting-decides=votes-cast", "bylaw:meeting-quorum=40", "bylaw:proxy-max=2", "office:Bo,auditor",
 		"office:Chiara,scrutineer", "office:Dilnoza,scrutineer", "board:Board,2,24,all,500 euro,5000",
 	}, g.houses...)
-	g.ana.Does(wish.ProposeWithoutDevice{
+	g.ana.Does(people.ProposeWithoutDevice{
 		Names: []string{"Mrs Lind", "Mr Okafor", "Ms Petrov"}, Helpers: []string{"Goran"},
 	})
 	webtest.PassOpen("", g.houses...)
-	g.ana.Does(wish.ProposeBankAccount{Name: "Current", Unit: "euro"})
+	g.ana.Does(banking.ProposeBankAccount{Name: "Current", Unit: "euro"})
 	webtest.PassOpen("Current", g.houses...)
 	webtest.BooksCoop{Ana: g.ana.House, Bo: g.bo.House, Chi: g.chiara.House}.PayRent("2020-12-31", "120")
-	g.bo.Does(wish.SignYear{Year: "2020", Incomplete: true})
+	g.bo.Does(years.SignYear{Year: "2020", Incomplete: true})
 }
 
 // click clicks the labels or summaries that have the given texts.
@@ -161,7 +163,7 @@ func (g *generalMeeting) amendAndVote() {
 	g.visit(g.bo, "/")
 	g.press("Check and sign")
 	g.press("End this vote", "Carried: 3 for, 1 against")
-	g.ana.Await("the budget", func(v *desk.View) bool { return v.State.Committed.Ledger.Budgets.Len() == 1 })
+	g.ana.Await("the budget", func(v *view.View) bool { return v.State.Committed.Ledger.Budgets.Len() == 1 })
 }
 
 func (g *generalMeeting) voteInRoom() {

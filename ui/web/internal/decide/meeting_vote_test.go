@@ -9,8 +9,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -41,19 +42,19 @@ func newRoomCoopWith(t *testing.T, motion string) roomCoop {
 		"bylaw:meeting-decides=votes-cast", "bylaw:proxy-max=2", "office:Ana,scrutineer", "office:Bo,scrutineer",
 	}, c.houses...)
 	c.meeting = webtest.BeginMeeting(c.ana)
-	c.motion = c.do(c.ana, wish.OpenProposal{
+	c.motion = c.do(c.ana, decide.OpenProposal{
 		Title: motion, Text: "The old one leaks.", Effects: []string{"budget:Dee,900 euro,Freezer"}, Meeting: c.meeting,
 	})
 	c.election = c.addElection("elect")
-	c.do(c.houses[2], wish.SetProxy{Holder: "Ana", Meeting: c.meeting})
+	c.do(c.houses[2], decide.SetProxy{Holder: "Ana", Meeting: c.meeting})
 	return c
 }
 
-func (c roomCoop) do(by *nodetest.House, cmd wish.Command) string {
+func (c roomCoop) do(by *nodetest.House, cmd command.Command) string {
 	id := by.Does(cmd)
 	if c.houses[0].Name != "Ana" { // without her, the only teller, nothing is confirmed
 		for _, h := range c.houses {
-			h.Await("the record", func(v *desk.View) bool { return slices.Contains(v.State.Pending, id) })
+			h.Await("the record", func(v *view.View) bool { return slices.Contains(v.State.Pending, id) })
 		}
 	} else {
 		c.sync()
@@ -62,27 +63,27 @@ func (c roomCoop) do(by *nodetest.House, cmd wish.Command) string {
 }
 
 func (c roomCoop) addElection(kind string) string {
-	return c.do(c.ana, wish.OpenProposal{
-		Title: "Cook", Role: "cook", Type: kind, Meeting: c.meeting, Options: []wish.PollOption{{Person: "Chi"}, {Person: "Dee"}},
+	return c.do(c.ana, decide.OpenProposal{
+		Title: "Cook", Role: "cook", Type: kind, Meeting: c.meeting, Options: []decide.PollOption{{Person: "Chi"}, {Person: "Dee"}},
 	})
 }
 
 // both has Ana and Bo give the same command.
-func (c roomCoop) both(cmd wish.Command) {
+func (c roomCoop) both(cmd command.Command) {
 	c.do(c.ana, cmd)
 	c.do(c.bo, cmd)
 }
 
-func (c roomCoop) roll() wish.SignAttendance {
-	return wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}, Proxies: []string{"Dee=Bo"}}
+func (c roomCoop) roll() decide.SignAttendance {
+	return decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}, Proxies: []string{"Dee=Bo"}}
 }
 
 func roomPages(t *testing.T, ctx context.Context) {
 	c := newRoomCoopWith(t, "Buy a freezer") // the secretary's guide shows these pages
 	c.both(c.roll())
 	counted := c.addElection("elect")
-	c.both(wish.SignCount{Proposal: counted, Papers: "1 2\n2\n1"})
-	c.do(c.bo, wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
+	c.both(decide.SignCount{Proposal: counted, Papers: "1 2\n2\n1"})
+	c.do(c.bo, decide.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}})
 	a, at := c.people[0], "/meetings/"+c.meeting
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
@@ -122,7 +123,7 @@ func TestRoomResultIsChallenged(t *testing.T) {
 	t.Parallel()
 	c := newRoomCoop(t)
 	bo, chi, dee := c.people[1], c.people[2], c.people[3]
-	c.ana.Refuses(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}}, "room/no-roll")
+	c.ana.Refuses(decide.SignCount{Proposal: c.motion, Totals: []string{"yes=3"}}, "room/no-roll")
 	c.do(c.ana, c.roll())
 	webtest.CheckPageTexts(t, bo, "/", "needs a second signature")
 	c.do(c.bo, c.roll())
@@ -130,9 +131,9 @@ func TestRoomResultIsChallenged(t *testing.T) {
 	for typed, code := range map[string]string{
 		"yes": "room/total", "yes=-1": "room/total", "maybe=1": "choice/no-answer", "yes=5": "room/cast",
 	} {
-		c.ana.Refuses(wish.SignCount{Proposal: c.motion, Totals: []string{typed}}, code)
+		c.ana.Refuses(decide.SignCount{Proposal: c.motion, Totals: []string{typed}}, code)
 	}
-	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3", "no=1"}})
+	c.both(decide.SignCount{Proposal: c.motion, Totals: []string{"yes=3", "no=1"}})
 	webtest.CheckPageTexts(t, chi, "/", "can still demand a vote in the app")
 	webtest.CheckPageTexts(t, chi, "/decisions/"+c.motion, "Carried: 3 for, 1 against", "unless 2 members demand", "!Submit vote",
 		"votes cast", "!of all members", "!Not voted")
@@ -145,11 +146,11 @@ func TestRoomResultIsChallenged(t *testing.T) {
 	webtest.CheckPageTexts(t, bo, "/meetings/"+c.meeting+"/minutes", "in place of the vote in the room",
 		"disputed and not confirmed", "Yes: 3; No: 1", "the meeting did not vote on it")
 
-	next := c.do(c.bo, wish.CallMeeting{Title: "Again", Start: "2099-01-05 23:00", End: "01:00", Agenda: "Cook", Secretary: "Ana"})
+	next := c.do(c.bo, decide.CallMeeting{Title: "Again", Start: "2099-01-05 23:00", End: "01:00", Agenda: "Cook", Secretary: "Ana"})
 	dee.Post("/items/"+c.election, "do", "postpone", "meeting", next)
-	c.do(c.bo, wish.MoveMeeting{Meeting: next, Start: "2099-01-12 23:00", Agenda: "Cook and cake"})
+	c.do(c.bo, decide.MoveMeeting{Meeting: next, Start: "2099-01-12 23:00", Agenda: "Cook and cake"})
 	webtest.CheckPageTexts(t, chi, "/meetings/"+next+"/notice", "Proposal: Cook", "Chi, Dee", "13 January 2099 01:00", "Cook and cake")
-	c.bo.Refuses(wish.PostponeItem{Proposal: c.election, Meeting: next}, "room/postponed")
+	c.bo.Refuses(decide.PostponeItem{Proposal: c.election, Meeting: next}, "room/postponed")
 }
 
 func TestTieInTheRoomNeedsALot(t *testing.T) {
@@ -157,14 +158,14 @@ func TestTieInTheRoomNeedsALot(t *testing.T) {
 	c := newRoomCoop(t)
 	c.both(c.roll())
 	const file = "2 1\n1 1 2 0\n3 2 0\n0\n\"Dee\"\n\"Chi\"\n\"Cook\"\n" // in another order than the options
-	c.ana.Refuses(wish.SignCount{Proposal: c.election, Papers: "1\n2"}, "room/needs-lot")
-	c.ana.Refuses(wish.SignCount{Proposal: c.election, Papers: "1\n2 2"}, "room/paper")
-	c.do(c.ana, wish.SignCount{Proposal: c.election, BLT: file})
-	c.do(c.bo, wish.SignCount{Proposal: c.election, Papers: "1\n2, 1\n\n1\n1"})
+	c.ana.Refuses(decide.SignCount{Proposal: c.election, Papers: "1\n2"}, "room/needs-lot")
+	c.ana.Refuses(decide.SignCount{Proposal: c.election, Papers: "1\n2 2"}, "room/paper")
+	c.do(c.ana, decide.SignCount{Proposal: c.election, BLT: file})
+	c.do(c.bo, decide.SignCount{Proposal: c.election, Papers: "1\n2, 1\n\n1\n1"})
 	webtest.CheckPageTexts(t, c.people[2], "/items/"+c.election, "Paper ballot, counted by Ana and Bo", "This result is provisional")
 
 	tied := c.addElection("approve")
-	c.both(wish.SignCount{Proposal: tied, Totals: []string{"Chi=2", "Dee=2"}, Voters: 4})
+	c.both(decide.SignCount{Proposal: tied, Totals: []string{"Chi=2", "Dee=2"}, Voters: 4})
 	at := "/items/" + tied + "/count"
 	proceed(c.people[0], t, at, c.people[0].Get(at), "sign", "again-#1", "1", "again-#2", "3")
 	c.sync()
@@ -177,15 +178,15 @@ func TestTieInTheRoomNeedsALot(t *testing.T) {
 func TestRoomRequestStopsVoting(t *testing.T) {
 	tier.Long(t)
 	c := newRoomCoop(t)
-	c.both(wish.Vote{Proposal: c.motion, Option: "yes"})
-	c.do(c.houses[2], wish.Vote{Proposal: c.motion, Option: "yes"})
-	c.both(wish.ConcludeItem{Proposal: c.motion})
+	c.both(decide.Vote{Proposal: c.motion, Option: "yes"})
+	c.do(c.houses[2], decide.Vote{Proposal: c.motion, Option: "yes"})
+	c.both(decide.ConcludeItem{Proposal: c.motion})
 	dee := c.people[3]
 	webtest.CheckPageTexts(t, dee, "/decisions/"+c.motion, "The notice period runs until", "Submit vote")
 	c.ana.Close() // the only teller
 	dee.Sleep(15 * 24 * time.Hour)
 	webtest.CheckPageTexts(t, dee, "/decisions/"+c.motion, "Carried: 3 for", "This result is provisional", "!Submit vote")
-	dee.Refuses(wish.Vote{Proposal: c.motion, Option: "no"}, "room/concluded")
+	dee.Refuses(decide.Vote{Proposal: c.motion, Option: "no"}, "room/concluded")
 }
 
 // TestElectionIgnoresOtherFields checks that a request cannot set what the form of a meeting's election does not offer.
@@ -206,9 +207,9 @@ func TestLeavingLowersTheQuorumButNotTheMinutes(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}, Proxies: []string{"Dee=Chi"}})
-	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=4"}})
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Bo"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi"}, Proxies: []string{"Dee=Chi"}})
+	c.both(decide.SignCount{Proposal: c.motion, Totals: []string{"yes=4"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Bo"}})
 	at := "/meetings/" + c.meeting
 	webtest.WantText(t, c.people[0].Get(at+"/chair"), "1 of 4 present or represented")
 	webtest.WantText(t, c.people[0].Get(at), "present or represented: 4 of 4", "Chi holds the proxy of Dee")
@@ -219,9 +220,9 @@ func TestChairIsWarnedOfAProxyBeyondTheLimit(t *testing.T) {
 	t.Parallel()
 	c := newRoomCoop(t)
 	chair, warning := "/meetings/"+c.meeting+"/chair", "Ana holds more proxies than the bylaws allow, so Dee is not represented"
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}, Proxies: []string{"Dee=Ana"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}, Proxies: []string{"Dee=Ana"}})
 	webtest.CheckPageTexts(t, c.people[0], chair, "4 of 4 present or represented", "!more proxies")
-	c.do(c.bo, wish.SetProxy{Holder: "Ana", Meeting: c.meeting})
+	c.do(c.bo, decide.SetProxy{Holder: "Ana", Meeting: c.meeting})
 	webtest.CheckPageTexts(t, c.people[0], chair, "3 of 4 present or represented", warning)
 	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting+"/roll", warning)
 }
@@ -231,7 +232,7 @@ func TestAttendanceListAddsNobodyToABoardsQuorum(t *testing.T) {
 	t.Parallel()
 	c := newBoardMeeting(t)
 	nodetest.Decide([]string{"office:Ana,scrutineer", "office:Bo,scrutineer"}, c.houses...)
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Dee"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Dee"}})
 	webtest.CheckPageTexts(t, c.people[0], "/meetings/"+c.meeting+"/chair", "1 of 3 present")
 }
 
@@ -243,11 +244,11 @@ func TestInquorateMeetingExplainsTheQuorumOfTheApp(t *testing.T) {
 	c.meeting = webtest.BeginMeeting(c.ana)
 	c.sync()
 	at, hint := "/meetings/"+c.meeting, "A vote in the app has its own quorum"
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana"}})
 	for _, page := range []string{at, at + "/chair"} {
 		webtest.CheckPageTexts(t, c.people[0], page, "Not quorate", hint)
 	}
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi", "Dee"}})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo", "Chi", "Dee"}})
 	for _, page := range []string{at, at + "/chair"} {
 		webtest.CheckPageTexts(t, c.people[0], page, "Quorate: 4 of 4", "!"+hint)
 	}
@@ -257,8 +258,8 @@ func TestApprovalOfABudgetNamesTheOwnVotesThatItNeeds(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newRoomCoop(t)
-	poll := wish.OpenProposal{
-		Title: "Equipment", Type: "approve", Meeting: c.meeting, Options: []wish.PollOption{{Text: "Oven"}, {Text: "Van"}},
+	poll := decide.OpenProposal{
+		Title: "Equipment", Type: "approve", Meeting: c.meeting, Options: []decide.PollOption{{Text: "Oven"}, {Text: "Van"}},
 	}
 	needs := "At least 3 people must vote for each winner themselves."
 	webtest.WantNoText(t, c.people[0].Get("/decisions/"+c.do(c.ana, poll)), needs)
@@ -281,6 +282,6 @@ func TestHallLeadsWithTheCountByHand(t *testing.T) {
 	}
 	webtest.CheckPageTexts(t, ana, "/items/"+c.election, "1. Chi", "2. Dee", "!First choices")
 	webtest.CheckPageTexts(t, ana, at, "!Votes in the app")
-	c.do(c.bo, wish.Vote{Proposal: c.motion, Option: "yes"})
+	c.do(c.bo, decide.Vote{Proposal: c.motion, Option: "yes"})
 	webtest.CheckPageTexts(t, ana, at, "Votes in the app")
 }

@@ -12,8 +12,11 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -27,13 +30,13 @@ func newOldCoop(t *testing.T, rules int64, others ...string) (*nodetest.Street, 
 }
 
 // doEarlier is like [roomCoop.do], as an earlier release did it.
-func (c roomCoop) doEarlier(by *nodetest.House, cmd wish.Command) string {
+func (c roomCoop) doEarlier(by *nodetest.House, cmd command.Command) string {
 	return c.do(by, nodetest.AsEarlierRelease(cmd))
 }
 
 // beginEarlierMeeting is like [webtest.BeginMeeting], as an earlier release did it.
 func (c roomCoop) beginEarlierMeeting() string {
-	return c.doEarlier(c.ana, wish.CallMeeting{
+	return c.doEarlier(c.ana, decide.CallMeeting{
 		Title: "General meeting", Start: c.ana.Now().Add(-time.Hour).Format(time.RFC3339), Agenda: "All", Secretary: "Bo",
 	})
 }
@@ -41,12 +44,12 @@ func (c roomCoop) beginEarlierMeeting() string {
 // wantBallots has Ana vote by command and Bo by page, and checks that the rules have accepted both ballots.
 func (c roomCoop) wantBallots(t *testing.T, id, ana, bo string) {
 	t.Helper()
-	c.do(c.ana, wish.CastBallot{Proposal: id, Choices: []string{ana}})
+	c.do(c.ana, decide.CastBallot{Proposal: id, Choices: []string{ana}})
 	at := "/decisions/" + id
 	proceed(c.people[1], t, at, c.people[1].Get(at), "vote", "option", bo)
 	c.sync()
 	s := c.ana.See().State
-	p, err := desk.FindProposal(s, id)
+	p, err := view.FindProposal(s, id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,16 +79,16 @@ func (c roomCoop) proposeByPage(t *testing.T, kind string, fields ...string) (id
 func TestEveryVersionOfTheRulesTakesVotesAndTheWayToAnUpgrade(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	for rules := int64(1); rules < desk.WorkingRules; rules++ {
+	for rules := int64(1); rules < view.WorkingRules; rules++ {
 		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
 			t.Parallel()
 			street, c := newOldCoop(t, rules, "Chi", "Dee")
-			c.wantBallots(t, c.doEarlier(c.ana, wish.OpenProposal{Title: "Sundays"}), "yes", "no")
+			c.wantBallots(t, c.doEarlier(c.ana, decide.OpenProposal{Title: "Sundays"}), "yes", "no")
 			if member.Polls.In(rules) {
-				colours := []wish.PollOption{{Text: "Red"}, {Text: "Blue"}}
-				poll := c.doEarlier(c.ana, wish.OpenProposal{Title: "Colour", Type: "approve", Options: colours})
+				colours := []decide.PollOption{{Text: "Red"}, {Text: "Blue"}}
+				poll := c.doEarlier(c.ana, decide.OpenProposal{Title: "Colour", Type: "approve", Options: colours})
 				c.wantBallots(t, poll, "Red", "#2")
-				item := c.doEarlier(c.ana, wish.OpenProposal{Title: "Roof", Meeting: c.beginEarlierMeeting()})
+				item := c.doEarlier(c.ana, decide.OpenProposal{Title: "Roof", Meeting: c.beginEarlierMeeting()})
 				c.wantBallots(t, item, "yes", "no")
 			}
 
@@ -93,10 +96,10 @@ func TestEveryVersionOfTheRulesTakesVotesAndTheWayToAnUpgrade(t *testing.T) {
 			c.houses = c.houses[:3]
 			lost := nodetest.Join(t, street, c.ana.RecoveryCode("Dee"), "Dee's new desk")
 			street.Meet(c.ana, lost)
-			c.ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
+			c.ana.Await("the request", func(v *view.View) bool { return len(v.PendingJoins()) == 1 })
 			choice := func(kind string) string {
-				return nodetest.Ask(c.ana, func(v *desk.View) string {
-					form, _ := wish.AllEffects.Form(v, kind, nil)
+				return nodetest.Ask(c.ana, func(v *view.View) string {
+					form, _ := service.AllEffects.Form(v, kind, nil)
 					return form[0].Choices[0].Value
 				})
 			}
@@ -110,9 +113,9 @@ func TestEveryVersionOfTheRulesTakesVotesAndTheWayToAnUpgrade(t *testing.T) {
 				{proposal.EffectTellers, "Ana,Bo,Chi", "seat", choice(proposal.EffectTellers)},
 				{proposal.EffectRules, latest, "version", latest},
 			} {
-				byCommand := c.do(c.ana, wish.OpenProposal{Title: e.kind, Effects: []string{e.kind + ":" + e.typed}})
+				byCommand := c.do(c.ana, decide.OpenProposal{Title: e.kind, Effects: []string{e.kind + ":" + e.typed}})
 				for _, id := range []string{byCommand, c.proposeByPage(t, e.kind, e.field, e.value)} {
-					p, err := desk.FindProposal(c.ana.See().State, id)
+					p, err := view.FindProposal(c.ana.See().State, id)
 					if err != nil || len(p.Effects) != 1 || p.Effects[0].Kind != e.kind {
 						t.Fatalf("got the effects %v and the error %v, want one of the kind %s", p.Effects, err, e.kind)
 					}
@@ -120,7 +123,7 @@ func TestEveryVersionOfTheRulesTakesVotesAndTheWayToAnUpgrade(t *testing.T) {
 				}
 			}
 
-			mistake := c.do(c.ana, wish.OpenProposal{Title: "Mistake", Effects: []string{"rest:Bo"}})
+			mistake := c.do(c.ana, decide.OpenProposal{Title: "Mistake", Effects: []string{"rest:Bo"}})
 			c.wantWithdrawalByPage(t, mistake)
 
 			nodetest.Decide([]string{"rules:" + latest}, c.houses...)
@@ -137,7 +140,7 @@ func (c roomCoop) wantWithdrawalByPage(t *testing.T, id string) {
 	a, at := c.people[0], "/decisions/"+id
 	proceed(a, t, at, a.Get(at), "withdraw")
 	c.sync()
-	if p, _ := desk.FindProposal(c.bo.See().State, id); p.Status != proposal.StatusWithdrawn {
+	if p, _ := view.FindProposal(c.bo.See().State, id); p.Status != proposal.StatusWithdrawn {
 		t.Errorf("%q is %s, want it withdrawn", p.Title, p.Status)
 	}
 }
@@ -147,24 +150,24 @@ func TestItemKeepsItsProcedureAfterAnUpgrade(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	_, c := newOldCoop(t, 4)
-	for _, cmd := range []wish.Command{
-		wish.OpenProposal{Title: "Scrutineers", Effects: []string{"office:Ana,scrutineer", "office:Bo,scrutineer"}},
-		wish.ProposeWithoutDevice{Names: []string{"Chi", "Dee"}, Helpers: []string{"Ana"}},
+	for _, cmd := range []command.Command{
+		decide.OpenProposal{Title: "Scrutineers", Effects: []string{"office:Ana,scrutineer", "office:Bo,scrutineer"}},
+		people.ProposeWithoutDevice{Names: []string{"Chi", "Dee"}, Helpers: []string{"Ana"}},
 	} {
-		c.both(wish.Vote{Proposal: c.doEarlier(c.ana, cmd), Option: "yes"})
+		c.both(decide.Vote{Proposal: c.doEarlier(c.ana, cmd), Option: "yes"})
 	}
 	c.meeting = c.beginEarlierMeeting()
-	id := c.doEarlier(c.ana, wish.OpenProposal{
+	id := c.doEarlier(c.ana, decide.OpenProposal{
 		Title: "Cook", Role: "cook", Type: "elect", Meeting: c.meeting,
-		Options: []wish.PollOption{{Person: "Chi"}, {Person: "Dee"}},
+		Options: []decide.PollOption{{Person: "Chi"}, {Person: "Dee"}},
 	})
 	nodetest.Decide([]string{"rules:" + strconv.Itoa(member.Rules)}, c.houses...)
 
 	a := c.people[0]
 	webtest.CheckPageTexts(t, a, "/items/"+id,
 		"under older rules", "Settle the candidates", "Sync with the tellers", "another household")
-	c.both(wish.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
-	c.both(wish.SignCount{Proposal: id, Papers: "1\n1"})
+	c.both(decide.SignAttendance{Meeting: c.meeting, Present: []string{"Ana", "Bo"}})
+	c.both(decide.SignCount{Proposal: id, Papers: "1\n1"})
 	webtest.CheckPageTexts(t, a, "/decisions/"+id, "If any candidate leaves", "only mistyped")
-	c.ana.Refuses(wish.SignCount{Proposal: id, Remove: true}, "room/older-item")
+	c.ana.Refuses(decide.SignCount{Proposal: id, Remove: true}, "room/older-item")
 }

@@ -3,7 +3,7 @@ package decide
 import (
 	"coop/crdt/document"
 	"coop/crdt/reason"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -29,11 +29,11 @@ func showAmendmentForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func previewAmendment(v *kit.Request) (string, error) {
-	return v.Review(kit.DecodeForm[wish.ProposeAmendment](v, "proposal"))
+	return v.Review(kit.DecodeForm[decide.ProposeAmendment](v, "proposal"))
 }
 
 func proposeAmendment(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.ProposeAmendment](v, "proposal")
+	cmd, err := kit.DecodeForm[decide.ProposeAmendment](v, "proposal")
 	if err != nil {
 		return "", err
 	}
@@ -86,15 +86,15 @@ func acceptAmendment(v *kit.Request) (string, error) {
 	if kit.FormatVersion(a.Version) != v.Typed("seen") {
 		return "", reason.New("amend/changed")
 	}
-	_, err = v.Do(wish.AcceptAmendment{Amendment: a.ID.String(), Version: a.Version})
+	_, err = v.Do(decide.AcceptAmendment{Amendment: a.ID.String(), Version: a.Version})
 	return "/decisions/" + a.Proposal.ID.String(), err
 }
 
 func refuseAmendment(v *kit.Request) (string, error) {
-	return v.Sign(wish.RefuseAmendment{Amendment: v.PathValue("amendment"), Note: v.Typed("note")})
+	return v.Sign(decide.RefuseAmendment{Amendment: v.PathValue("amendment"), Note: v.Typed("note")})
 }
 
 func promoteAmendment(v *kit.Request) (string, error) {
-	cmd := wish.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.Typed("title")}
+	cmd := decide.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.Typed("title")}
 	return v.SignAndOpen("/decisions/", cmd)
 }

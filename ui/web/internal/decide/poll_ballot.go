@@ -8,7 +8,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/tally"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -94,7 +94,7 @@ func allowsBlocking(r api.Result) bool {
 	return slices.ContainsFunc(r.Options, blocks)
 }
 
-// ballotChoices returns the choices of the posted ballot, in the syntax of [wish.CastBallot].
+// ballotChoices returns the choices of the posted ballot, in the syntax of [decide.CastBallot].
 func ballotChoices(v *kit.Request) ([]string, error) {
 	choices, byPlace := slices.Clone(v.PostForm["option"]), map[int]string{}
 	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
@@ -125,7 +125,7 @@ func ballotChoices(v *kit.Request) ([]string, error) {
 
 // castBallot casts the posted ballot, on the revision that the page showed.
 func castBallot(v *kit.Request) (string, error) {
-	cmd := wish.CastBallot{Proposal: v.PathValue("id"), Reason: v.Typed("reason")}
+	cmd := decide.CastBallot{Proposal: v.PathValue("id"), Reason: v.Typed("reason")}
 	var err error
 	if cmd.Choices, err = ballotChoices(v); err != nil {
 		return "", err

@@ -10,7 +10,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -26,11 +28,11 @@ const (
 // optionChange is an effect that applies if one option wins. Forms carry it from step to step as JSON.
 type optionChange struct {
 	Option string // see optionKey
-	wish.Change
+	command.Change
 }
 
 // optionKey identifies an option by its content, so that a change stays with it when the options are reordered.
-func optionKey(o wish.PollOption) string { return cmp.Or(o.Text, o.When, o.Person) }
+func optionKey(o decide.PollOption) string { return cmp.Or(o.Text, o.When, o.Person) }
 
 // postedChanges returns the changes that the posted form carries.
 func postedChanges(v *kit.Request) (all []optionChange, err error) {
@@ -45,9 +47,9 @@ func postedChanges(v *kit.Request) (all []optionChange, err error) {
 }
 
 // addChanges gives each change to its option.
-func addChanges(options []wish.PollOption, changes ...optionChange) error {
+func addChanges(options []decide.PollOption, changes ...optionChange) error {
 	for _, c := range changes {
-		i := slices.IndexFunc(options, func(o wish.PollOption) bool { return optionKey(o) == c.Option })
+		i := slices.IndexFunc(options, func(o decide.PollOption) bool { return optionKey(o) == c.Option })
 		if i < 0 {
 			return reason.New("option/gone", c.Option)
 		}
@@ -62,13 +64,13 @@ func attachChange(v *kit.Request) (string, error) {
 	if err != nil {
 		return kit.ShowAgain, err
 	}
-	values := wish.Values{}
+	values := command.Values{}
 	for name, typed := range v.PostForm {
 		if name, ok := strings.CutPrefix(name, effectPrefix); ok {
 			values[name] = typed
 		}
 	}
-	c := optionChange{v.Typed(targetField), wish.AllEffects.ChangeFromForm(v.Typed(kindField), values)}
+	c := optionChange{v.Typed(targetField), service.AllEffects.ChangeFromForm(v.Typed(kindField), values)}
 	if err := addChanges(cmd.Options, c); err != nil {
 		return kit.ShowAgain, err
 	}

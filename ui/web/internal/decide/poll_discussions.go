@@ -1,7 +1,7 @@
 package decide
 
 import (
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -41,5 +41,5 @@ func showDiscussion(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func startDiscussion(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/discussions/", wish.StartDiscussion{Title: v.Typed("title"), Text: v.Typed("text")})
+	return v.SignAndOpen("/discussions/", decide.StartDiscussion{Title: v.Typed("title"), Text: v.Typed("text")})
 }

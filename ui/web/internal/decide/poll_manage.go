@@ -3,7 +3,8 @@ package decide
 import (
 	"slices"
 
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -23,7 +24,7 @@ func showManagement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 		return out, err
 	}
 	stored, _ := pr.State.Proposals.Proposals.Get(p.ID)
-	p.MayRetitle = pr.CheckRetitle(stored) == nil
+	p.MayRetitle = decide.CheckRetitle(pr.View, stored) == nil
 	if p.OfPeople = p.Mine != nil && p.Mine.AddOption && p.Poll.Options[0].Person != nil; p.OfPeople {
 		p.Candidates, err = shared.FullMembers(pr)
 		p.Candidates = slices.DeleteFunc(p.Candidates, func(who api.Who) bool {
@@ -35,13 +36,13 @@ func showManagement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 }
 
 // changePoll executes a command, and returns to the poll's page.
-func changePoll(v *kit.Request, cmd wish.Command) (string, error) {
+func changePoll(v *kit.Request, cmd command.Command) (string, error) {
 	_, err := v.Do(cmd)
 	return "/decisions/" + v.PathValue("id"), err
 }
 
 func extendPoll(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.ExtendProposal](v, "proposal")
+	cmd, err := kit.DecodeForm[decide.ExtendProposal](v, "proposal")
 	if err != nil {
 		return "", err
 	}
@@ -49,20 +50,20 @@ func extendPoll(v *kit.Request) (string, error) {
 }
 
 func withdrawPoll(v *kit.Request) (string, error) {
-	return changePoll(v, wish.WithdrawPoll{Proposal: v.PathValue("id"), Note: v.Typed("note")})
+	return changePoll(v, decide.WithdrawPoll{Proposal: v.PathValue("id"), Note: v.Typed("note")})
 }
 
 func retitlePoll(v *kit.Request) (string, error) {
-	cmd := wish.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title"), Restart: v.Typed("restart") != ""}
+	cmd := decide.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title"), Restart: v.Typed("restart") != ""}
 	return v.SignAndOpen("/decisions/", cmd)
 }
 
 func remindVoters(v *kit.Request) (string, error) {
-	return changePoll(v, wish.RemindVoters{Proposal: v.PathValue("id")})
+	return changePoll(v, decide.RemindVoters{Proposal: v.PathValue("id")})
 }
 
 func addPollOption(v *kit.Request) (string, error) {
-	cmd := wish.AddOption{Proposal: v.PathValue("id")}
+	cmd := decide.AddOption{Proposal: v.PathValue("id")}
 	if posted := pollOptions(v); len(posted) > 0 {
 		cmd.Text = posted[0].Text
 		cmd.When = posted[0].When
@@ -73,7 +74,7 @@ func addPollOption(v *kit.Request) (string, error) {
 
 func secondChange(v *kit.Request) (string, error) {
 	cancel := v.PostForm.Has("cancel")
-	return v.Sign(wish.SecondChange{Proposal: v.PathValue("id"), Request: v.Typed("request"), Cancel: cancel})
+	return v.Sign(decide.SecondChange{Proposal: v.PathValue("id"), Request: v.Typed("request"), Cancel: cancel})
 }
 
 // NeedsMeeting reports whether more than a third of the members cannot vote in the app.

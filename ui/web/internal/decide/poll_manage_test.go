@@ -14,8 +14,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -32,13 +33,13 @@ func manageForms(c pollCoop, a webtest.FormTrial) {
 	a.Send(paint+"/manage", "option", "options", "Green")
 	a.Send(paint+"/manage", "withdraw")
 	a.Send(c.open("simple", "title", "Bel")+"/manage", "retitle", "title", "Bell")
-	a.Send("/drafts/"+a.Does(wish.DraftProposal{Title: "Rulez"}).String(), "retitle", "title", "Rules")
+	a.Send("/drafts/"+a.Does(decide.DraftProposal{Title: "Rulez"}).String(), "retitle", "title", "Rules")
 	a.Send("/discussions", "start", "title", "Parking")
 
-	task := bo.Does(wish.OpenProposal{Title: "Sweep", Type: "consent", Effects: []string{"task:Bo,Sweep"}})
+	task := bo.Does(decide.OpenProposal{Title: "Sweep", Type: "consent", Effects: []string{"task:Bo,Sweep"}})
 	a.Votes(task, "consent")
 	c.sync()
-	bo.Does(wish.WithdrawPoll{Proposal: task.String()})
+	bo.Does(decide.WithdrawPoll{Proposal: task.String()})
 	c.sync()
 	a.Send("/decisions/"+task.String(), "second")
 
@@ -54,8 +55,8 @@ func manageForms(c pollCoop, a webtest.FormTrial) {
 
 // awaitResult waits until the poll at a path is decided, without moving any clock.
 func (c pollCoop) awaitResult(at string) {
-	c.houses[0].Await("the result", func(v *desk.View) bool {
-		p, _ := desk.FindProposal(v.State, strings.TrimPrefix(at, "/decisions/"))
+	c.houses[0].Await("the result", func(v *view.View) bool {
+		p, _ := view.FindProposal(v.State, strings.TrimPrefix(at, "/decisions/"))
 		return !v.State.Proposals.Undecided.Has(p.ID)
 	})
 	c.sync()
@@ -141,16 +142,16 @@ func TestVoidVotesAreExplained(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara", "Dilnoza")
 	ana, bo := c.people[0], c.people[1]
-	election := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Supplier", Type: "elect", Days: 7,
-		Options: []wish.PollOption{{Text: "Farm"}, {Text: "Mill"}}, Effects: []string{"task:Ana,Order"}}).String()
+	election := "/decisions/" + ana.Does(decide.OpenProposal{Title: "Supplier", Type: "elect", Days: 7,
+		Options: []decide.PollOption{{Text: "Farm"}, {Text: "Mill"}}, Effects: []string{"task:Ana,Order"}}).String()
 	simple, ignored := c.open("simple", "title", "Bell"), c.open("simple", "title", "Mat")
 	othersVote(c.people[:2], election, "place-1=1")
 	ana.Post(simple, "do", "vote", "option", "abstain")
 	bo.Post(simple, "do", "vote", "option", "yes")
 	c.sync()
 	webtest.CheckPageTexts(t, ana, election, "Leading: Farm", "!Elected", "!at risk")
-	bo.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Bo has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 3 })
+	bo.Does(people.Leave{Coop: "Willow Street"})
+	ana.Await("Bo has left", func(v *view.View) bool { return len(v.State.People.Voters()) == 3 })
 	c.houses = append(c.houses[:1], c.houses[2:]...)
 	for _, at := range []string{election, simple} {
 		webtest.CheckPageTexts(t, ana, at, "at risk because Bo", "nothing would be decided", "!would win")
@@ -167,7 +168,7 @@ func TestForecastIncludesProxies(t *testing.T) {
 	closes := c.houses[0].Now().AddDate(0, 0, 5).Local().Format(time.DateOnly) + "T17:43"
 	at := c.open("approve", "title", "Paint", "options", "Red\nBlue", "closes", closes)
 	webtest.WantText(t, c.people[0].Post(at, "do", "vote", "option", "#2"), "too few people")
-	c.houses[1].Does(wish.SetProxy{Holder: "Ana"})
+	c.houses[1].Does(decide.SetProxy{Holder: "Ana"})
 	c.sync()
 	webtest.CheckPageTexts(t, c.people[0], at, "Blue would win. This includes 1 vote by proxy.", "17:43")
 }

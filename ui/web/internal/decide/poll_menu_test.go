@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -52,7 +52,7 @@ func TestSeatsFollowTheRole(t *testing.T) {
 		}
 		path := webtest.PagePath(proceed(ana, t, at, ana.Get(at), "", fields...))
 		s := ana.See().State
-		p, _ := desk.FindProposal(s, strings.TrimPrefix(path, "/decisions/"))
+		p, _ := view.FindProposal(s, strings.TrimPrefix(path, "/decisions/"))
 		if got := s.Proposals.PollOf(p.ID).Seats; got != want.seats {
 			t.Errorf("the election of %s has %d seats, want %d", want.role, got, want.seats)
 		}

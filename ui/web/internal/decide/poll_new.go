@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/tally"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -22,7 +22,7 @@ type newPollPage struct {
 	Slots    []timeSlot           // the rows of a time poll's form
 	Members  []api.Who            // the possible candidates
 	Role     api.Role             // the role that the link to the form names, if any
-	Command  wish.OpenProposal
+	Command  decide.OpenProposal
 
 	Kinds              []api.EffectKind // the changes that an option can have
 	Added              []addedChange    // those that the options have
@@ -43,7 +43,7 @@ func showPollForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	out := kit.Page{Template: "poll-new", Title: "New proposal", Style: "polls", Data: &p}
 	p.query = query
-	meeting, _ := pr.FindMeetingID(p.Meeting()) // zero if there is none
+	meeting, _ := decide.FindMeetingID(pr.View, p.Meeting()) // zero if there is none
 	p.Decider.Preset = pr.State.Proposals.BoardOfMeeting(meeting)
 	if err := p.fillPresets(pr); err != nil {
 		return out, err
@@ -103,7 +103,7 @@ func (p *newPollPage) fillPollPreview(pr *api.Presenter, r *kit.Request) (err er
 func (p newPollPage) DefaultSeats() int { return usualSeats(p.Role) }
 
 // DefaultTop returns the highest score, or the number of dots, that the form suggests.
-func (newPollPage) DefaultTop() int { return wish.DefaultTop }
+func (newPollPage) DefaultTop() int { return decide.DefaultTop }
 
 // timeSlots returns the posted rows of a time poll's form that are not empty.
 func timeSlots(v *kit.Request) (slots []timeSlot) {
@@ -130,22 +130,22 @@ func checkSlotsHaveDays(v *kit.Request) error {
 }
 
 // pollOptions returns the options, times or candidates of the posted form.
-func pollOptions(v *kit.Request) (all []wish.PollOption) {
+func pollOptions(v *kit.Request) (all []decide.PollOption) {
 	for _, line := range v.TypedLines("options") {
-		all = append(all, wish.PollOption{Text: line})
+		all = append(all, decide.PollOption{Text: line})
 	}
 	for _, slot := range timeSlots(v) {
 		when := strings.TrimSuffix(slot.Day+" "+slot.Start+"-"+slot.End, "-")
-		all = append(all, wish.PollOption{When: strings.TrimSpace(when)})
+		all = append(all, decide.PollOption{When: strings.TrimSpace(when)})
 	}
 	for _, id := range v.PostForm["candidate"] {
-		all = append(all, wish.PollOption{Person: id})
+		all = append(all, decide.PollOption{Person: id})
 	}
 	return all
 }
 
 // pollCommand returns the command that the posted form describes.
-func pollCommand(v *kit.Request) (cmd wish.OpenProposal, err error) {
+func pollCommand(v *kit.Request) (cmd decide.OpenProposal, err error) {
 	if v.Query("for") == "" {
 		return proposalCommand(v)
 	}
@@ -153,7 +153,7 @@ func pollCommand(v *kit.Request) (cmd wish.OpenProposal, err error) {
 	if purpose == nil {
 		return cmd, reason.New("request/field", "for")
 	}
-	cmd = wish.OpenProposal{
+	cmd = decide.OpenProposal{
 		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: string(purpose.pollType()),
 		Options: pollOptions(v), Role: strings.Join(strings.Fields(v.Typed("role")), "-"), Until: v.Typed("until"),
 		Meeting: v.Typed("meeting"), Closes: v.Typed("closes"), Secret: v.Typed("secret") != "",

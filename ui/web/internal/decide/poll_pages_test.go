@@ -15,8 +15,10 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -35,9 +37,9 @@ func proceed(p *webtest.User, t *testing.T, at, page, do string, fields ...strin
 func TestEffectFormsHaveDistinctFields(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	common := []string{"title", "draft", "text", "type", "days", "do", "once", "seen"}
-	for _, k := range wish.AllEffects.Kinds() {
-		for _, f := range nodetest.Ask(ana, func(v *desk.View) []wish.FormField {
-			fields, _ := wish.AllEffects.Form(v, k.Kind, nil)
+	for _, k := range service.AllEffects.Kinds() {
+		for _, f := range nodetest.Ask(ana, func(v *view.View) []command.FormField {
+			fields, _ := service.AllEffects.Form(v, k.Kind, nil)
 			return fields
 		}) {
 			if slices.Contains(common, f.Name) {
@@ -96,9 +98,9 @@ func TestTieLeadsToARunOff(t *testing.T) {
 	c.sync()
 	bo.Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	id, _ := desk.FindProposal(ana.See().State, strings.TrimPrefix(at, "/decisions/"))
-	next := func(v *desk.View) record.ID { return v.State.Committed.Proposals.PollOf(id.ID).Next }
-	runOff := "/decisions/" + next(ana.Await("the run-off", func(v *desk.View) bool { return next(v) != record.ID{} })).String()
+	id, _ := view.FindProposal(ana.See().State, strings.TrimPrefix(at, "/decisions/"))
+	next := func(v *view.View) record.ID { return v.State.Committed.Proposals.PollOf(id.ID).Next }
+	runOff := "/decisions/" + next(ana.Await("the run-off", func(v *view.View) bool { return next(v) != record.ID{} })).String()
 	c.sync()
 	webtest.CheckPageTexts(t, bo, at, "A run-off will break the tie between Red and Blue.", "Next vote: Paint", "!If voting ended now")
 	webtest.CheckPageTexts(t, bo, runOff, "Follows on from Paint", "Red Blue", "!Green", "Opened automatically after a tie")
@@ -131,7 +133,7 @@ func TestLateVoteIsShownWithItsResult(t *testing.T) {
 	for _, h := range []*nodetest.House{bo, chiara, ana} {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	ana.Await("the result", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+	ana.Await("the result", func(v *view.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
 	for _, p := range []*webtest.User{a, b} {
@@ -146,14 +148,14 @@ func TestMinutesFollowAnElection(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo", "Chiara")
 	meeting := webtest.BeginMeeting(c.houses[0])
-	id := c.houses[0].Does(wish.OpenProposal{Title: "Suppliers", Type: "elect", Seats: 2, Meeting: meeting,
-		Options: []wish.PollOption{{Text: "Farm"}, {Text: "Mill"}, {Text: "Dairy"}}})
+	id := c.houses[0].Does(decide.OpenProposal{Title: "Suppliers", Type: "elect", Seats: 2, Meeting: meeting,
+		Options: []decide.PollOption{{Text: "Farm"}, {Text: "Mill"}, {Text: "Dairy"}}})
 	c.sync()
 	for i, second := range []string{"Mill", "Dairy", "Dairy"} {
-		c.houses[i].Does(wish.CastBallot{Proposal: id.String(), Choices: []string{"Farm", second}})
+		c.houses[i].Does(decide.CastBallot{Proposal: id.String(), Choices: []string{"Farm", second}})
 	}
 	for _, officer := range c.houses[:2] {
-		officer.Does(wish.ConcludeItem{Proposal: id.String()})
+		officer.Does(decide.ConcludeItem{Proposal: id.String()})
 	}
 	c.closeAfter(15 * 24 * time.Hour)
 	at := "/meetings/" + meeting

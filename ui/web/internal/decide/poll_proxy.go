@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -44,7 +44,7 @@ func showProxies(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func giveProxy(v *kit.Request) (string, error) {
-	cmd := wish.SetProxy{Holder: v.Typed("who")}
+	cmd := decide.SetProxy{Holder: v.Typed("who")}
 	if id, ok := strings.CutPrefix(v.Typed("scope"), meetingScope); ok {
 		cmd.Meeting = id
 	} else {

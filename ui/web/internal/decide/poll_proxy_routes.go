@@ -1,8 +1,8 @@
 package decide
 
 import (
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -11,7 +11,7 @@ var proxySubject = kit.Subject{
 	Name: "proxy",
 	Routes: []kit.Route{
 		{Path: "/proxy", Show: showProxies, Actions: kit.Actions{
-			"give": giveProxy, "revoke": kit.SignForm[wish.RevokeProxy](kit.NoID),
+			"give": giveProxy, "revoke": kit.SignForm[decide.RevokeProxy](kit.NoID),
 		}},
 		{Path: "/roles", Show: showRoles},
 	},
@@ -27,11 +27,11 @@ var proxySubject = kit.Subject{
 			{Menu: kit.PeopleMenu, Path: "/roles", Label: f.Say("Roles")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{
 			Tab: kit.PeopleMenu, Heading: f.Say("Elections"), Action: f.Say("View roles"),
 			Path: kit.FixedPath("/roles"),
 		}
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskOpenElection: style, desk.TaskEndOfTerm: style}
+		return map[view.TaskKind]kit.TaskStyle{decide.TaskOpenElection: style, decide.TaskEndOfTerm: style}
 	},
 }

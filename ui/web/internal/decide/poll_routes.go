@@ -1,8 +1,8 @@
 package decide
 
 import (
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -22,7 +22,7 @@ var pollSubject = kit.Subject{
 		}},
 		{Path: templatesPath, Show: showPollTemplates,
 			Actions: kit.Actions{
-				"import": importPollTemplate, "delete": kit.SignForm[wish.DeletePollTemplate](kit.NoID),
+				"import": importPollTemplate, "delete": kit.SignForm[decide.DeletePollTemplate](kit.NoID),
 			}},
 		{Path: templatesPath + "/{id}", Show: downloadPollTemplate, Actions: kit.Actions{"stay": kit.ReloadPage}},
 		{Path: "/discussions", Show: showDiscussions, Actions: kit.Actions{"start": startDiscussion}},
@@ -55,16 +55,17 @@ var pollSubject = kit.Subject{
 		"secret/no-trustees": {"secret"}, "secret/many-boxes": {"options", "day"}, "trustees": {"seat"},
 		"title/same": {"title"},
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		secret := kit.TaskStyle{Tab: kit.DecisionsMenu, Heading: f.Say("Secret ballots")}
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskAnswerAmendment: {
+		return map[view.TaskKind]kit.TaskStyle{decide.TaskAnswerAmendment: {
 			Tab: kit.DecisionsMenu, Heading: f.Say("Amendments"), Action: f.Say("Review amendments"),
 			Suffix: "#amendments",
-		}, desk.TaskSecondChange: {
+		}, decide.TaskSecondChange: {
 			Tab: kit.DecisionsMenu, Heading: f.Say("Changes to votes"), Action: f.Say("Review request"),
 			Suffix: "#managed",
-		}, desk.TaskSupport: secret, desk.TaskSecretProxy: secret, desk.TaskSecretCount: secret, desk.TaskSecretKeys: {
-			Tab: kit.DecisionsMenu, Heading: secret.Heading, Path: kit.FixedPath(secrecyPath),
-		}}
+		}, decide.TaskSupport: secret, decide.TaskSecretProxy: secret, decide.TaskSecretCount: secret,
+			decide.TaskSecretKeys: {
+				Tab: kit.DecisionsMenu, Heading: secret.Heading, Path: kit.FixedPath(secrecyPath),
+			}}
 	},
 }

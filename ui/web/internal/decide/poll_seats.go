@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -55,4 +55,6 @@ func sharedRoles(pr *api.Presenter) (shared []api.Role) {
 }
 
 // postedStay returns the holders of a role who were ticked to keep their seats.
-func postedStay(v *kit.Request, role string) []string { return v.PostForm["stay-"+wish.RoleName(role)] }
+func postedStay(v *kit.Request, role string) []string {
+	return v.PostForm["stay-"+decide.RoleName(role)]
+}

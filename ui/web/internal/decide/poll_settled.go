@@ -3,13 +3,14 @@ package decide
 import (
 	"slices"
 
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
-// includeAddedVotes counts the [coop/node/desk.View.AddedVotes] of p like any others, and asks the user if theirs is
-// missing. It reports whether the pages still show p as open.
+// includeAddedVotes counts the [coop/node/service/decide.AddedVotes] of p like any others, and asks the user if theirs
+// is missing. It reports whether the pages still show p as open.
 func includeAddedVotes(pr *api.Presenter, p *api.Proposal) (stillOpen bool) {
-	added, missing := pr.AddedVotes(p.ID)
+	added, missing := decide.AddedVotes(pr.View, p.ID)
 	r := &p.Result
 	r.Cast, r.Outstanding = r.Cast+len(added), r.Outstanding-len(added)
 	for _, vote := range added {
@@ -35,7 +36,7 @@ func includeAddedVotes(pr *api.Presenter, p *api.Proposal) (stillOpen bool) {
 
 // settledPolls returns the polls whose result is certain, and to which members can still add their votes.
 func settledPolls(pr *api.Presenter) (polls []api.Proposal) {
-	for _, row := range pr.SettledPolls() {
+	for _, row := range decide.SettledPolls(pr.View) {
 		if p, err := pr.ProposalTotals(api.IDRequest{ID: row.ID.String()}); err == nil && includeAddedVotes(pr, &p) {
 			polls = append(polls, p)
 		}

@@ -6,8 +6,8 @@ import (
 
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -41,13 +41,13 @@ func TestPollWithoutEffectsStaysOpenUntilAllHaveVoted(t *testing.T) {
 
 func TestPendingResultIsMarkedOnEveryPage(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
-	id := ana.Does(wish.OpenProposal{Title: "Bookkeeper", Effects: []string{"office:Bo,treasurer"}})
+	id := ana.Does(decide.OpenProposal{Title: "Bookkeeper", Effects: []string{"office:Bo,treasurer"}})
 	nodetest.AwaitSame(ana, others[0], others[1])
 	street.Part(ana)
 	for _, h := range others {
 		h.Votes(id, proposal.Yes)
 	}
-	others[0].Await("both votes", func(v *desk.View) bool { return v.State.Provisional() == 2 })
+	others[0].Await("both votes", func(v *view.View) bool { return v.State.Provisional() == 2 })
 	bo := webtest.OpenAsMember(t, others[0])
 	webtest.CheckPageTexts(t, bo, "/decisions/"+id.String(), "Passed (pending)", "can still change", "!What changed")
 	webtest.CheckPageTexts(t, bo, "/decisions", "Passed (pending)")
@@ -57,7 +57,7 @@ func TestPendingResultIsMarkedOnEveryPage(t *testing.T) {
 
 func TestVoteFromOfflineIsAddedAndIsNoProblem(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
-	id := ana.Does(wish.OpenProposal{Title: "A bell"})
+	id := ana.Does(decide.OpenProposal{Title: "A bell"})
 	nodetest.AwaitSame(ana, others[0])
 	street.Part(ana)
 	others[0].Votes(id, proposal.Yes)

@@ -14,7 +14,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -108,7 +108,7 @@ func TestWorkerCoopGetsFromDraftToMinutes(t *testing.T) {
 }
 
 func (w workerCoop) proposal(at string) api.Proposal {
-	return nodetest.Ask(w.ana.House, func(v *desk.View) api.Proposal {
+	return nodetest.Ask(w.ana.House, func(v *view.View) api.Proposal {
 		p, err := api.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: strings.TrimPrefix(at, "/decisions/")})
 		if err != nil {
 			w.t.Error(err)

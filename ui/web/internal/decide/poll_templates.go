@@ -5,8 +5,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -25,7 +24,7 @@ func downloadPollTemplate(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func savePollTemplate(v *kit.Request) (string, error) {
-	cmd := wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: v.Typed("name")}, Proposal: v.PathValue("id")}
+	cmd := decide.SavePollTemplate{PollOutline: decide.PollOutline{Name: v.Typed("name")}, Proposal: v.PathValue("id")}
 	return v.SignAndConfirm(cmd, v.Say("Saved."), templatesPath)
 }
 

@@ -11,9 +11,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
 	"coop/node/format/blt"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -59,7 +59,7 @@ func (c pollCoop) closeAfter(d time.Duration) {
 	for _, h := range slices.Backward(c.houses) {
 		h.Sleep(d)
 	}
-	c.houses[0].Await("the results", func(v *desk.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
+	c.houses[0].Await("the results", func(v *view.View) bool { return v.State.Committed.Proposals.Undecided.Len() == 0 })
 	c.sync()
 }
 
@@ -275,7 +275,7 @@ func pollPages(t *testing.T, ctx context.Context) {
 	date := cast(c.open("time", "title", "Summer party", "day", "2031-07-04", "start", "18:00", "day", "2031-07-05"),
 		"mark-1=2&mark-2=1", "mark-1=1")
 	logo := cast(c.open("rank", "title", "Our logo", "options", "Leaf\nBasket\nSun"), "mark-1=1&mark-2=2", "mark-1=1")
-	ana.Does(wish.SetProxy{Holder: "Bo"})
+	ana.Does(decide.SetProxy{Holder: "Bo"})
 	c.sync()
 	webtest.Run(t, ctx, webtest.Navigate(ana.BaseURL+ana.Server.Ticket()))
 	pages := map[string]string{
@@ -287,9 +287,9 @@ func pollPages(t *testing.T, ctx context.Context) {
 			"&effect-who=Bo&effect-work=Order+eggs",
 	}
 	ana.Post(date+"/manage", "do", "option", "day", "2031-07-11", "start", "22:00", "end", "02:00")
-	template := ana.Does(wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: "Weekly check", Type: "check"}})
+	template := ana.Does(decide.SavePollTemplate{PollOutline: decide.PollOutline{Name: "Weekly check", Type: "check"}})
 	pages["poll-manage"], pages["poll-templates"], pages["poll-discussions"] = date+"/manage", "/poll-templates", "/discussions"
-	pages["poll-discussion"] = "/discussions/" + ana.Does(wish.StartDiscussion{Title: "Parking", Text: "It is tight."}).String()
+	pages["poll-discussion"] = "/discussions/" + ana.Does(decide.StartDiscussion{Title: "Parking", Text: "It is tight."}).String()
 	webtest.CheckDownloads(t, ana, "/poll-templates/"+template.String())
 	checkDragging(t, ctx, ana.BaseURL+logo)
 	if *webtest.ReviewFolder != "" {

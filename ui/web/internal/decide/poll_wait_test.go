@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -18,15 +18,15 @@ func beginVoterWait(houses ...*nodetest.House) {
 	for _, h := range slices.Backward(houses) {
 		h.Sleep(8 * 24 * time.Hour)
 	}
-	houses[0].Await("the wait", func(v *desk.View) bool { return len(v.TellerHeard.Began) > 0 })
+	houses[0].Await("the wait", func(v *view.View) bool { return len(v.TellerHeard.Began) > 0 })
 }
 
 func TestPagesSayForWhomTheSoleTellerWaits(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
 	bo, cy := others[0], others[1]
-	van := ana.Does(wish.OpenProposal{Title: "A van"})
-	colours := []wish.PollOption{{Text: "Red"}, {Text: "Blue"}}
-	colour := ana.Does(wish.OpenProposal{Title: "Colour", Type: "approve", Options: colours})
+	van := ana.Does(decide.OpenProposal{Title: "A van"})
+	colours := []decide.PollOption{{Text: "Red"}, {Text: "Blue"}}
+	colour := ana.Does(decide.OpenProposal{Title: "Colour", Type: "approve", Options: colours})
 	paths := []string{"/decisions/" + van.String(), "/decisions/" + colour.String()}
 	nodetest.AwaitSame(ana, bo, cy)
 	street.Part(ana)
@@ -44,7 +44,7 @@ func TestPagesSayForWhomTheSoleTellerWaits(t *testing.T) {
 	webtest.CheckPageTexts(t, b, "/", "!Read and vote")
 
 	street.Meet(ana, bo)
-	ana.Await("Bo's answer", func(v *desk.View) bool {
+	ana.Await("Bo's answer", func(v *view.View) bool {
 		began, waits := v.TellerHeard.Began[colour]
 		return waits && v.TellerHeard.Pulled[bo.DataDir.Device().Public()] >= began
 	})
@@ -72,7 +72,7 @@ func TestCloseAfterEveryoneWasHeardIsNotEarly(t *testing.T) {
 func TestBallotIsOfferedUntilTheGracePeriodIsOver(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Cy")
 	nodetest.Decide([]string{"bylaw:" + member.GraceDays + "=3"}, ana, others[0], others[1])
-	at := "/decisions/" + ana.Does(wish.OpenProposal{Title: "A van", Days: 7}).String()
+	at := "/decisions/" + ana.Does(decide.OpenProposal{Title: "A van", Days: 7}).String()
 	nodetest.AwaitSame(ana, others[0], others[1])
 	street.Part(others[0])
 	bo := webtest.OpenAsMember(t, others[0])

@@ -8,7 +8,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -28,13 +30,13 @@ func TestPagesLinkToVerifiableRecords(t *testing.T) {
 	all := append(others, ana)
 	bo := others[0]
 	a := webtest.OpenAsMember(t, ana)
-	office := ana.Does(wish.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
+	office := ana.Does(decide.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
 	nodetest.AwaitSame(all...)
-	comment := bo.Does(wish.Comment{About: office, Text: "Gladly."}).String()
-	quiet := bo.Does(wish.Vote{Proposal: office, Option: "yes"}).String()
+	comment := bo.Does(market.Comment{About: office, Text: "Gladly."}).String()
+	quiet := bo.Does(decide.Vote{Proposal: office, Option: "yes"}).String()
 	nodetest.AwaitSame(all...)
-	last := ana.Does(wish.Vote{Proposal: office, Option: "yes", Reason: "He can count."}).String()
-	renamed := bo.Does(wish.Rename{Name: "Bosse"}).String()
+	last := ana.Does(decide.Vote{Proposal: office, Option: "yes", Reason: "He can count."}).String()
+	renamed := bo.Does(people.Rename{Name: "Bosse"}).String()
 	nodetest.AwaitSame(all...)
 	who := bo.See()
 	coop := who.State.People.Coop.String()

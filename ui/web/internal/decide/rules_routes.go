@@ -4,8 +4,9 @@ import (
 	"fmt"
 
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -13,7 +14,7 @@ import (
 // rulesSubject offers the upgrade to later rules. It has no pages of its own.
 var rulesSubject = kit.Subject{
 	Name: "rules",
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{
 			Heading: f.Say("New features"), Action: f.Say("Propose the upgrade"),
 			Path: kit.FixedPath("/decisions/new?what=rules"),
@@ -21,7 +22,7 @@ var rulesSubject = kit.Subject{
 		if f.MustUpgrade() {
 			style = kit.TaskStyle{Heading: f.Say("Upgrade"), First: true, Describe: describeNeededUpgrade}
 		}
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskUpgrade: style}
+		return map[view.TaskKind]kit.TaskStyle{computer.TaskUpgrade: style}
 	},
 }
 
@@ -60,5 +61,5 @@ func ProposeUpgrade(v *kit.Request) (string, error) {
 		return "/", err
 	}
 	effect := fmt.Sprint(proposal.EffectRules, ":", version)
-	return v.Propose(wish.OpenProposal{Title: v.Language.Say("Upgrade"), Effects: []string{effect}}, "/")
+	return v.Propose(decide.OpenProposal{Title: v.Language.Say("Upgrade"), Effects: []string{effect}}, "/")
 }

@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"coop/crdt/rules/tally"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -53,9 +54,9 @@ func castSecretBallot(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	var cmd wish.Command = wish.CastBallot{Proposal: id, Choices: choices}
+	var cmd command.Command = decide.CastBallot{Proposal: id, Choices: choices}
 	if grantor := v.Query("for"); grantor != "" {
-		cmd = wish.VoteByProxy{Proposal: id, Grantor: grantor, Choices: choices}
+		cmd = decide.VoteByProxy{Proposal: id, Grantor: grantor, Choices: choices}
 	}
 	_, err = v.Do(cmd)
 	return "/decisions/" + id + "#tally", err

@@ -13,8 +13,8 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -40,7 +40,7 @@ func newSecretCoop(t *testing.T) secretCoop {
 }
 
 func (c secretCoop) awaitKeys() {
-	c.ana.Await("the keys", func(v *desk.View) bool {
+	c.ana.Await("the keys", func(v *view.View) bool {
 		return v.State.Committed.Proposals.ReadyKeys() == proposal.StockedKeys
 	})
 	c.sync()
@@ -69,7 +69,7 @@ func (c secretCoop) lacks(page string, texts ...string) {
 
 func secretPages(t *testing.T, ctx context.Context) {
 	c := newSecretCoop(t)
-	c.chi.Does(wish.SetProxy{Holder: "Bo"})
+	c.chi.Does(decide.SetProxy{Holder: "Bo"})
 	counted := c.start("score", "title", "Paint", "options", "Red\nBlue", "top", "3")
 	othersVote(c.people, counted+"/secret-ballot", "mark-1=2")
 	c.awaitResult(counted)
@@ -98,7 +98,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	c := newSecretCoop(t)
-	c.chi.Does(wish.SetProxy{Holder: "Bo"})
+	c.chi.Does(decide.SetProxy{Holder: "Bo"})
 	at := c.open("simple", "title", "Van", "secret", "yes")
 	ballot := at + "/secret-ballot"
 	webtest.CheckPageTexts(t, c.ana, "/decisions", "Van Not started", "!Open until")
@@ -133,7 +133,7 @@ func TestSecretMotionCopesWithAbsentPeople(t *testing.T) {
 		h.Sleep(8 * 24 * time.Hour)
 	}
 	id := c.proposal(at).ID
-	c.ana.Await("her share", func(v *desk.View) bool { return len(v.State.Proposals.AwaitedShares(id)) == 2 })
+	c.ana.Await("her share", func(v *view.View) bool { return len(v.State.Proposals.AwaitedShares(id)) == 2 })
 	webtest.WantText(t, c.ana.Get(at), "Voting closed", "5 of 5 have voted", "needs 1 more of these trustees")
 	c.lacks(c.ana.Get(at), "Close voting", "Change vote")
 	webtest.WantText(t, c.ana.Get("/"), "The count of")
@@ -186,7 +186,7 @@ func TestMeetingVotesInSecret(t *testing.T) {
 	c.sync()
 	c.lacks(c.ana.Get(minutes), "yes0", "0 for", `Voted "no"`)
 
-	later := c.ana.Does(wish.CallMeeting{
+	later := c.ana.Does(decide.CallMeeting{
 		Title: "Next", Agenda: "Bike", Secretary: "Bo", Start: c.ana.Now().AddDate(0, 1, 0).Format("2006-01-02 15:04"),
 	})
 	c.ana.Post(strings.Replace(moved, "decisions", "items", 1), "do", "postpone", "meeting", later.String())
@@ -220,7 +220,7 @@ func TestMarksAreNotRemembered(t *testing.T) {
 	for at, path := range map[string]string{public: public, secret: secret + "/secret-ballot"} {
 		once := api.NewToken()
 		c.bo.Post(path, "do", "vote", "option", "no", "once", once)
-		body, _ := json.Marshal(wish.CastBallot{Proposal: strings.TrimPrefix(at, "/decisions/"), Choices: []string{"no"}})
+		body, _ := json.Marshal(decide.CastBallot{Proposal: strings.TrimPrefix(at, "/decisions/"), Choices: []string{"no"}})
 		hash := sha256.Sum256(append([]byte{0}, body...))
 		if stored := len(c.bo.FilesWith(hash[:])) > 0; stored != (at == public) {
 			t.Errorf("%s: the hash of the command is on disk: %v", path, stored)

@@ -6,8 +6,9 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/decide"
 	"coop/node/thread"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/shared"
 )
@@ -53,7 +54,7 @@ type draftEntry struct {
 func findThread(pr *api.Presenter, id record.ID) thread.Thread {
 	s := pr.State.Proposals
 	version := [2]any{s.Proposals.Identity(), s.Polls.Identity()}
-	index := desk.Derive(pr.View, "threads", version, func() thread.Index { return thread.NewIndex(s) })
+	index := view.Derive(pr.View, "threads", version, func() thread.Index { return thread.NewIndex(s) })
 	return thread.Of(pr.State, index, id, func(comment record.ID) bool {
 		return pr.State.Hidden.Has(comment) || slices.Contains(pr.Hidden, comment)
 	})
@@ -106,10 +107,10 @@ func (t *threadView) addComments(pr *api.Presenter, found thread.Thread) map[rec
 // addStart adds a comment if it opens a discussion and is neither hidden nor withdrawn, and reports whether it did.
 func (t *threadView) addStart(pr *api.Presenter, c api.Comment) bool {
 	stored, _ := pr.State.Comments.Get(c.ID)
-	if !desk.OpensDiscussion(pr.State, stored) || c.Hidden != nil || c.Withdrawn {
+	if !decide.OpensDiscussion(pr.State, stored) || c.Hidden != nil || c.Withdrawn {
 		return false
 	}
-	start := &startEntry{Comment: c, Title: desk.DiscussionTitle(pr.State, stored)}
+	start := &startEntry{Comment: c, Title: decide.DiscussionTitle(pr.State, stored)}
 	if text := strings.TrimSpace(strings.TrimPrefix(c.Text, start.Title)); !t.beganWith(pr, text) {
 		start.Words = text
 	}
@@ -122,7 +123,7 @@ func (t *threadView) beganWith(pr *api.Presenter, text string) bool {
 	if len(t.Rounds) == 0 {
 		return false
 	}
-	first, err := pr.TextOfRevision(t.Rounds[0].stored, 1)
+	first, err := decide.TextOfRevision(pr.View, t.Rounds[0].stored, 1)
 	return err == nil && first == text
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/shared"
 )
@@ -34,7 +35,7 @@ func (t *threadView) addRewrites(pr *api.Presenter) {
 		})
 		if next >= 0 {
 			later := t.Rounds[i+1+next]
-			if text, err := pr.TextOfRevision(later.stored, 1); err == nil {
+			if text, err := decide.TextOfRevision(pr.View, later.stored, 1); err == nil {
 				_, version := later.firstText()
 				t.addRewrite(pr, r, text, version)
 			}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -42,7 +42,7 @@ func (p *proposePage) fillThread(pr *api.Presenter) error {
 			presets["text"] = discussion.Text
 		}
 	} else if id := p.query.Get("after"); id != "" {
-		earlier, err := desk.FindProposal(pr.State, id)
+		earlier, err := view.FindProposal(pr.State, id)
 		if err != nil {
 			return err
 		}

@@ -9,9 +9,11 @@ import (
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/peers"
 	"coop/node/thread"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -41,7 +43,7 @@ func startVote(t *testing.T, p *webtest.User, at string, fields ...string) strin
 // openLinkedVote opens a vote that continues a discussion, and returns its ID. The comments of the link follow it.
 func openLinkedVote(t *testing.T, p *webtest.User, title string, discussion record.ID) record.ID {
 	t.Helper()
-	ids, err := p.House.Do(t.Context(), wish.OpenProposal{Title: title, Continues: discussion.String()})
+	ids, err := p.House.Do(t.Context(), decide.OpenProposal{Title: title, Continues: discussion.String()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,16 +52,16 @@ func openLinkedVote(t *testing.T, p *webtest.User, title string, discussion reco
 
 // signedText returns the permanent text of the vote at a path.
 func signedText(h *nodetest.House, at string) string {
-	return nodetest.Ask(h, func(v *desk.View) string {
-		p, _ := desk.FindProposal(v.State, path.Base(at))
-		text, _ := desk.TextOf(v.Coop, p)
+	return nodetest.Ask(h, func(v *view.View) string {
+		p, _ := view.FindProposal(v.State, path.Base(at))
+		text, _ := view.TextOf(v.Coop, p)
 		return text
 	})
 }
 
 // commentsOn returns the IDs of the comments on an item.
 func commentsOn(h *nodetest.House, id record.ID) []record.ID {
-	return nodetest.Ask(h, func(v *desk.View) (ids []record.ID) {
+	return nodetest.Ask(h, func(v *view.View) (ids []record.ID) {
 		for c := range v.State.CommentsAbout(id) {
 			ids = append(ids, c.ID)
 		}
@@ -101,11 +103,11 @@ func TestEveryAddressShowsTheWholeDecision(t *testing.T) {
 	c.closeAfter(30 * 24 * time.Hour)
 	webtest.CheckPageTexts(t, ana, first, "Rejected", "Amend the text for another vote")
 
-	text := nodetest.Ask(ana.House, func(v *desk.View) string {
-		draft, _ := desk.FindText(v.State, path.Base(first))
+	text := nodetest.Ask(ana.House, func(v *view.View) string {
+		draft, _ := view.FindText(v.State, path.Base(first))
 		return draft.ID.String()
 	})
-	bo.Does(wish.EditText{Draft: text, Text: "A day costs 12. Short trips are free."})
+	bo.Does(decide.EditText{Draft: text, Text: "A day costs 12. Short trips are free."})
 	c.sync()
 	webtest.CheckPageTexts(t, bo, "/drafts/"+text, "Draft for the next vote", "Put it to a vote")
 	second := startVote(t, bo, "/decisions/new?draft="+text)
@@ -119,7 +121,7 @@ func TestEveryAddressShowsTheWholeDecision(t *testing.T) {
 	}
 	webtest.CheckPageTexts(t, chiara, second, "Stand aside") // it is decided like the first
 
-	bo.Does(wish.EditText{Draft: text, Text: "Everything is free."})
+	bo.Does(decide.EditText{Draft: text, Text: "Everything is free."})
 	c.sync()
 	webtest.CheckPageTexts(t, chiara, talk, "Short trips are free.", "!Everything is free.")
 	if page := chiara.Get(second + "?edit=plain"); strings.Contains(page, `name="base"`) {
@@ -141,46 +143,46 @@ func TestObjectionStaysInTheThreadAfterItIsChanged(t *testing.T) {
 
 func TestNextVoteStartsWithTheTermsOfTheLast(t *testing.T) {
 	ana := newPollCoop(t, "Bo").people[0]
-	strict := ana.Does(wish.OpenProposal{Title: "New statutes", Rule: "constitutional"}).String()
-	ana.Does(wish.WithdrawProposal{Proposal: strict})
+	strict := ana.Does(decide.OpenProposal{Title: "New statutes", Rule: "constitutional"}).String()
+	ana.Does(decide.WithdrawProposal{Proposal: strict})
 	webtest.CheckPageTexts(t, ana, "/decisions/"+strict, "Start a new vote")
 	again := startVote(t, ana, "/decisions/new?after="+strict)
 	wantInOrder(t, ana, again, "First vote", "Withdrawn", "Second vote")
-	if p, _ := desk.FindProposal(ana.See().State, path.Base(again)); p.Rule != "constitutional" {
+	if p, _ := view.FindProposal(ana.See().State, path.Base(again)); p.Rule != "constitutional" {
 		t.Errorf("the second vote has the rule %q", p.Rule)
 	}
 
-	task := ana.Does(wish.OpenProposal{Title: "Sweep", Effects: []string{"task:Bo,Sweep the yard"}}).String()
+	task := ana.Does(decide.OpenProposal{Title: "Sweep", Effects: []string{"task:Bo,Sweep the yard"}}).String()
 	webtest.CheckPageTexts(t, ana, "/decisions/new?after="+task, "also included these changes", "Sweep the yard")
 }
 
 func TestAnotherMembersTextIsShownButNotCopied(t *testing.T) {
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
-	talk := bo.Does(wish.StartDiscussion{Title: "Shed", Text: "My address is 5 Elm Row."})
+	talk := bo.Does(decide.StartDiscussion{Title: "Shed", Text: "My address is 5 Elm Row."})
 	c.sync()
 	form := "/decisions/new?discussion=" + talk.String()
 	webtest.CheckPageTexts(t, ana, form, "5 Elm Row", "is not part of the proposal")
 	vote := startVote(t, ana, form)
 	wantInOrder(t, ana, vote, "5 Elm Row", "The vote")
 
-	bo.Does(wish.Erase{ID: talk.String()})
-	ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Comments.Has(talk) })
+	bo.Does(market.Erase{ID: talk.String()})
+	ana.Await("the erasure", func(v *view.View) bool { return !v.State.Comments.Has(talk) })
 	webtest.CheckPageTexts(t, ana, vote, "Submit vote", "!5 Elm Row")
 }
 
 func TestNobodyMovesAnotherMembersVote(t *testing.T) {
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
-	draft := ana.Does(wish.DraftProposal{Title: "Rent", Text: "Raise it."})
-	vote := thread.Item{Kind: thread.Vote, ID: ana.Does(wish.OpenProposal{Title: "Paint"})}
-	talk := thread.Item{Kind: thread.Discussion, ID: bo.Does(wish.StartDiscussion{Title: "Gossip", Text: "Rumours"})}
+	draft := ana.Does(decide.DraftProposal{Title: "Rent", Text: "Raise it."})
+	vote := thread.Item{Kind: thread.Vote, ID: ana.Does(decide.OpenProposal{Title: "Paint"})}
+	talk := thread.Item{Kind: thread.Discussion, ID: bo.Does(decide.StartDiscussion{Title: "Gossip", Text: "Rumours"})}
 	c.sync()
-	bo.Does(wish.Comment{About: vote.ID.String(), Text: thread.BackText(talk)})
-	bo.Does(wish.Comment{About: talk.ID.String(), Text: thread.ForwardText(vote)})
-	bo.Does(wish.OpenProposal{Draft: draft.String(), Continues: talk.ID.String()})
+	bo.Does(market.Comment{About: vote.ID.String(), Text: thread.BackText(talk)})
+	bo.Does(market.Comment{About: talk.ID.String(), Text: thread.ForwardText(vote)})
+	bo.Does(decide.OpenProposal{Draft: draft.String(), Continues: talk.ID.String()})
 	c.sync()
-	later := "/decisions/" + ana.Does(wish.OpenProposal{Draft: draft.String()}).String()
+	later := "/decisions/" + ana.Does(decide.OpenProposal{Draft: draft.String()}).String()
 	for _, at := range []string{vote.Path(), "/drafts/" + draft.String(), later} {
 		webtest.CheckPageTexts(t, ana, at, "!Rumours")
 	}
@@ -188,9 +190,9 @@ func TestNobodyMovesAnotherMembersVote(t *testing.T) {
 	webtest.CheckPageTexts(t, ana, talk.Path(), "Put it to a vote", "!Paint", "!Rent")
 
 	// Half a link is none, also from the vote's author.
-	ana.Does(wish.Comment{About: vote.ID.String(), Text: thread.BackText(talk)})
+	ana.Does(market.Comment{About: vote.ID.String(), Text: thread.BackText(talk)})
 	webtest.CheckPageTexts(t, ana, vote.Path(), "!Rumours")
-	ana.Does(wish.Comment{About: talk.ID.String(), Text: thread.ForwardText(vote)})
+	ana.Does(market.Comment{About: talk.ID.String(), Text: thread.ForwardText(vote)})
 	webtest.CheckPageTexts(t, ana, vote.Path(), "Rumours")
 }
 
@@ -200,13 +202,13 @@ func TestLinkEndsWithEitherOfItsComments(t *testing.T) {
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
 	for name, end := range map[string]func(comment string){
-		"erased":    func(id string) { bo.Does(wish.Erase{ID: id}) },
-		"withdrawn": func(id string) { bo.Does(wish.WithdrawComment{ID: id}) },
-		"edited":    func(id string) { bo.Does(wish.EditComment{ID: id, Text: "Something else"}) },
-		"hidden":    func(id string) { ana.Does(wish.Hide{ID: id, Why: "Off topic"}) },
+		"erased":    func(id string) { bo.Does(market.Erase{ID: id}) },
+		"withdrawn": func(id string) { bo.Does(market.WithdrawComment{ID: id}) },
+		"edited":    func(id string) { bo.Does(market.EditComment{ID: id, Text: "Something else"}) },
+		"hidden":    func(id string) { ana.Does(market.Hide{ID: id, Why: "Off topic"}) },
 	} {
 		for side := range 2 {
-			talk := bo.Does(wish.StartDiscussion{Title: name, Text: "Opening words"})
+			talk := bo.Does(decide.StartDiscussion{Title: name, Text: "Opening words"})
 			vote := openLinkedVote(t, bo, name, talk)
 			c.sync()
 			webtest.CheckPageTexts(t, ana, "/decisions/"+vote.String(), "Opening words")
@@ -214,17 +216,17 @@ func TestLinkEndsWithEitherOfItsComments(t *testing.T) {
 			end(comment.String())
 			c.sync()
 			if name == "erased" {
-				ana.Await("the erasure", func(v *desk.View) bool { return !v.State.Comments.Has(comment) })
+				ana.Await("the erasure", func(v *view.View) bool { return !v.State.Comments.Has(comment) })
 			}
 			webtest.CheckPageTexts(t, ana, "/decisions/"+vote.String(), "Submit vote", "!Opening words")
 			webtest.CheckPageTexts(t, ana, "/discussions/"+talk.String(), "Put it to a vote", "!The vote")
 		}
 	}
 
-	talk := bo.Does(wish.StartDiscussion{Title: "Rude", Text: "Rude words"})
+	talk := bo.Does(decide.StartDiscussion{Title: "Rude", Text: "Rude words"})
 	vote := openLinkedVote(t, bo, "Polite", talk)
 	c.sync()
-	ana.Does(wish.Hide{ID: talk.String(), Why: "Insults"})
+	ana.Does(market.Hide{ID: talk.String(), Why: "Insults"})
 	webtest.CheckPageTexts(t, ana, "/decisions/"+vote.String(), "A moderator hid this comment.", "!Rude")
 }
 
@@ -232,7 +234,7 @@ func TestVotesStartedAtOnceShareTheThread(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
-	talk := ana.Does(wish.StartDiscussion{Title: "Shed"}).String()
+	talk := ana.Does(decide.StartDiscussion{Title: "Shed"}).String()
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
 	form := "/decisions/new?discussion=" + talk
@@ -262,10 +264,10 @@ func TestGuestFollowsAThreadThroughADraft(t *testing.T) {
 	draft := webtest.PagePath(guest.Post("/drafts/new?discussion="+path.Base(talk), "title", "Oak", "text", "Buy oak."))
 	webtest.CheckPageTexts(t, guest, talk, "Buy oak.", "!Put it to a vote")
 	nodetest.AwaitSame(ana, others[0], gil)
-	vote := ana.Does(wish.OpenProposal{Draft: path.Base(draft), Type: "consent"})
+	vote := ana.Does(decide.OpenProposal{Draft: path.Base(draft), Type: "consent"})
 	ana.Votes(vote, "consent")
 	nodetest.AwaitSame(ana, others[0], gil)
-	others[0].Does(wish.Vote{Proposal: vote.String(), Option: "object", Reason: "No room"})
+	others[0].Does(decide.Vote{Proposal: vote.String(), Option: "object", Reason: "No room"})
 	nodetest.AwaitSame(ana, others[0], gil)
 	for _, at := range []string{talk, draft, "/decisions/" + vote.String()} {
 		wantInOrder(t, guest, at, "Gil started a draft", "The vote", "No room", "Add a comment")
@@ -278,11 +280,11 @@ func TestOneMemberCannotBuryAThread(t *testing.T) {
 	t.Parallel()
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
-	talk := ana.Does(wish.StartDiscussion{Title: "Shed"}).String()
-	ana.Does(wish.OpenProposal{Title: "The real one", Continues: talk})
+	talk := ana.Does(decide.StartDiscussion{Title: "Shed"}).String()
+	ana.Does(decide.OpenProposal{Title: "The real one", Continues: talk})
 	c.sync()
 	for range 60 {
-		bo.Does(wish.DraftProposal{Title: "Noise", Continues: talk})
+		bo.Does(decide.DraftProposal{Title: "Noise", Continues: talk})
 	}
 	c.sync()
 	page := ana.Get("/discussions/" + talk)
@@ -290,7 +292,7 @@ func TestOneMemberCannotBuryAThread(t *testing.T) {
 	if n := strings.Count(page, "started a draft"); n != 16 {
 		t.Errorf("the thread has %d of the drafts", n)
 	}
-	ana.Refuses(wish.OpenProposal{Title: "Lost", Continues: "zzzzzz"}, "discussion/none")
+	ana.Refuses(decide.OpenProposal{Title: "Lost", Continues: "zzzzzz"}, "discussion/none")
 }
 
 func TestHomeNamesEachVote(t *testing.T) {
@@ -308,11 +310,11 @@ func TestProposalsAndNoticesSayWhomTheyReached(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	apart := func() {
 		street.Part(bo)
-		ana.Await("Bo is gone", func(v *desk.View) bool { return len(v.Peers) == 0 })
+		ana.Await("Bo is gone", func(v *view.View) bool { return len(v.Peers) == 0 })
 	}
 	apart()
-	vote := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Paint"}).String()
-	meeting := ana.Does(wish.CallMeeting{Title: "Spring", Agenda: "Seeds", Start: "2031-04-01 18:00", Secretary: "Bo"})
+	vote := "/decisions/" + ana.Does(decide.OpenProposal{Title: "Paint"}).String()
+	meeting := ana.Does(decide.CallMeeting{Title: "Spring", Agenda: "Seeds", Start: "2031-04-01 18:00", Secretary: "Bo"})
 	notice := "/meetings/" + meeting.String()
 	for _, at := range []string{vote, "/decisions", notice} {
 		webtest.CheckPageTexts(t, a, at, "Not delivered yet", "!Notice given")
@@ -320,10 +322,10 @@ func TestProposalsAndNoticesSayWhomTheyReached(t *testing.T) {
 
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
-	ana.Await("the delivery", func(*desk.View) bool {
-		return nodetest.Ask(ana, func(v *desk.View) bool {
+	ana.Await("the delivery", func(*view.View) bool {
+		return nodetest.Ask(ana, func(v *view.View) bool {
 			ref, _ := v.Coop.History().Find(meeting)
-			return v.DeliveryOf(ref) == desk.DeliveryReached
+			return peers.DeliveryOf(v, ref) == peers.DeliveryReached
 		})
 	})
 	webtest.CheckPageTexts(t, a, notice, "Your notice: Confirmed")
@@ -338,8 +340,8 @@ func TestProposalsAndNoticesSayWhomTheyReached(t *testing.T) {
 func TestThreadHasOneCurrentText(t *testing.T) {
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
-	first := ana.Does(wish.DraftProposal{Title: "Guest room", Text: "It costs 20 euros."}).String()
-	vote := "/decisions/" + ana.Does(wish.OpenProposal{Draft: first}).String()
+	first := ana.Does(decide.DraftProposal{Title: "Guest room", Text: "It costs 20 euros."}).String()
+	vote := "/decisions/" + ana.Does(decide.OpenProposal{Draft: first}).String()
 	c.sync()
 	amendment := webtest.PagePath(bo.Post(vote+"/amend", "do", "amend", "text", "It costs 5 euros."))
 	c.sync()
@@ -355,8 +357,8 @@ func TestThreadHasOneCurrentText(t *testing.T) {
 	wantReplacedBy(first, vote)
 
 	c.closeAfter(30 * 24 * time.Hour)
-	amended := nodetest.Ask(ana.House, func(v *desk.View) string {
-		draft, _ := desk.FindText(v.State, path.Base(vote))
+	amended := nodetest.Ask(ana.House, func(v *view.View) string {
+		draft, _ := view.FindText(v.State, path.Base(vote))
 		return draft.ID.String()
 	})
 	wantReplacedBy(first, "/drafts/"+amended)
@@ -371,17 +373,17 @@ func TestThreadHasOneCurrentText(t *testing.T) {
 func TestThreadIsInOrderOfTime(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	talk := ana.Does(wish.StartDiscussion{Title: "Shed"}).String()
+	talk := ana.Does(decide.StartDiscussion{Title: "Shed"}).String()
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
 	for _, text := range []string{"Monday", "Tuesday", "Wednesday"} {
-		ana.Does(wish.Comment{About: talk, Text: text})
+		ana.Does(market.Comment{About: talk, Text: text})
 	}
 	bo.Sleep(2 * time.Minute) // his clock stays ahead
-	bo.Does(wish.Comment{About: talk, Text: "Written offline"})
+	bo.Does(market.Comment{About: talk, Text: "Written offline"})
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
-	ana.Does(wish.Comment{About: talk, Text: "An answer to Bo"})
+	ana.Does(market.Comment{About: talk, Text: "An answer to Bo"})
 	wantInOrder(t, webtest.OpenAsMember(t, ana), "/discussions/"+talk,
 		"Monday", "Tuesday", "Wednesday", "Written offline", "An answer to Bo")
 }

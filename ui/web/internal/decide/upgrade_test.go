@@ -8,9 +8,11 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -22,7 +24,7 @@ func quarterlyCoop(t *testing.T) *nodetest.House {
 }
 
 func proposeRules(h *nodetest.House, version string) (id string) {
-	return h.Does(wish.OpenProposal{Title: "Upgrade", Effects: []string{"rules:" + version}}).String()
+	return h.Does(decide.OpenProposal{Title: "Upgrade", Effects: []string{"rules:" + version}}).String()
 }
 
 func upgradePages(t *testing.T, ctx context.Context) {
@@ -42,7 +44,7 @@ func TestUpgradeKeepsTheNoticeForSharesOrSaysThatItChanges(t *testing.T) {
 		} else {
 			webtest.WantText(t, page, warning)
 		}
-		ana.Does(wish.Vote{Proposal: id, Option: "yes"})
+		ana.Does(decide.Vote{Proposal: id, Option: "yes"})
 		if got := ana.See().State.People.NoticePeriods(); got != want {
 			t.Errorf("under rules %s the notice is %d periods, want %d", version, got, want)
 		}
@@ -51,12 +53,12 @@ func TestUpgradeKeepsTheNoticeForSharesOrSaysThatItChanges(t *testing.T) {
 
 func TestUpgradeSaysThatStandingOrdersStop(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro:2")
-	isWarned := func(v *desk.View) bool {
+	isWarned := func(v *view.View) bool {
 		older := *v.State
 		older.People = older.People.Clone()
 		older.People.Rules = 2
 		v.State = &older
-		return slices.ContainsFunc(v.UpgradeWarnings(member.Rules), func(r *reason.Reason) bool {
+		return slices.ContainsFunc(computer.UpgradeWarnings(v, member.Rules), func(r *reason.Reason) bool {
 			return r.Code == "adopt/standing-orders"
 		})
 	}
@@ -64,15 +66,15 @@ func TestUpgradeSaysThatStandingOrdersStop(t *testing.T) {
 		t.Error("a co-op without standing orders is warned")
 	}
 	order := webtest.OpenMillOrder("supplier,name,price,unit\nMill,Flour,1.50,piece\n", ana)
-	ana.Does(wish.FillBasket{Order: order, Lines: []wish.BasketLine{{Code: "Flour", Count: "2"}}})
-	ana.Does(wish.RepeatBasket{Order: order})
+	ana.Does(orders.FillBasket{Order: order, Lines: []orders.BasketLine{{Code: "Flour", Count: "2"}}})
+	ana.Does(orders.RepeatBasket{Order: order})
 	if !nodetest.Ask(ana, isWarned) {
 		t.Error("a co-op with a standing order is not warned")
 	}
 }
 
 func TestSoleVoterUpgradesInOneClick(t *testing.T) {
-	for rules := int64(1); rules < desk.WorkingRules; rules++ {
+	for rules := int64(1); rules < view.WorkingRules; rules++ {
 		_, ana, _ := nodetest.OnRules(t, rules)
 		a := webtest.OpenAsMember(t, ana)
 		home := a.Get("/")
@@ -100,7 +102,7 @@ func TestSecondTabStartsNoSecondUpgrade(t *testing.T) {
 	a.Submit(form)
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, b.Submit(stale), "The upgrade is waiting for votes from", "Read and vote")
-	if open := nodetest.Ask(others[0], func(v *desk.View) int { return len(v.OpenProposals()) }); open != 1 {
+	if open := nodetest.Ask(others[0], func(v *view.View) int { return len(v.OpenProposals()) }); open != 1 {
 		t.Errorf("%d proposals are open", open)
 	}
 }

@@ -2,7 +2,7 @@ package decide
 
 import (
 	"coop/crdt/record"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -77,7 +77,7 @@ func saveText(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	_, err = v.Do(wish.EditText{Draft: id, Text: typed, Base: base})
+	_, err = v.Do(decide.EditText{Draft: id, Text: typed, Base: base})
 	if err = kit.IgnoreUnchanged(err); err != nil {
 		return "", err
 	}

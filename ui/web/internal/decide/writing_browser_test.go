@@ -17,10 +17,10 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/service/decide"
 	"coop/node/store"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -30,7 +30,7 @@ var undo = chromedp.KeyEvent("z", chromedp.KeyModifiers(kb.ModifierCtrl))
 
 // readersText returns what a node's readers see of a draft.
 func readersText(h *nodetest.House, draft string) string {
-	return nodetest.Ask(h, func(v *desk.View) string {
+	return nodetest.Ask(h, func(v *view.View) string {
 		out, _ := api.DraftRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: draft})
 		return out.Text
 	})
@@ -72,7 +72,7 @@ func TestOthersTypingKeepsTheCaretAndUndo(t *testing.T) {
 	t.Parallel()
 	browser := webtest.SlowBrowser(t)
 	_, anaNode, others := nodetest.Willow(t, true, "Bo")
-	draft := anaNode.Does(wish.DraftProposal{Title: "Picnic", Text: "🧺 Bring:\n\nWe meet"}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Picnic", Text: "🧺 Bring:\n\nWe meet"}).String()
 	nodetest.AwaitSame(anaNode, others[0])
 	ana := webtest.OpenEditor(t, browser, anaNode, draft)
 	bo := webtest.OpenEditor(t, browser, others[0], draft)
@@ -111,11 +111,11 @@ func TestConflictIsSettledInPlaceByKeyboard(t *testing.T) {
 			"# Booking\nBook it one day ahead. The key is behind the till.\n\n" +
 			"# Repairs\nThe co-op pays for normal wear. If something breaks,\n"
 	}
-	draft := anaNode.Does(wish.DraftProposal{Title: "Lending the cargo bike", Text: text("€12")}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Lending the cargo bike", Text: text("€12")}).String()
 	nodetest.AwaitSame(anaNode, boNode, chiaraNode)
 	ana := webtest.OpenEditor(t, browser, anaNode, draft)
 	street.Part(boNode)
-	boNode.Does(wish.EditText{Draft: draft, Text: text("€18")})
+	boNode.Does(decide.EditText{Draft: draft, Text: text("€18")})
 	ana.Replace("costs ", "€12", "€15")
 	awaitSigned(t, chiaraNode, draft, text("€15"))
 	street.Meet(anaNode, boNode, chiaraNode)
@@ -151,11 +151,11 @@ func TestDoneLeavesReadersTheEditorsText(t *testing.T) {
 	t.Parallel()
 	street, anaNode, others := nodetest.Willow(t, true, "Bo")
 	boNode := others[0]
-	draft := anaNode.Does(wish.DraftProposal{Title: "Picnic", Text: "Buy loaves."}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Picnic", Text: "Buy loaves."}).String()
 	nodetest.AwaitSame(anaNode, boNode)
 	street.Part(boNode)
-	anaNode.Does(wish.EditText{Draft: draft, Text: "Buy 2 loaves."})
-	boNode.Does(wish.EditText{Draft: draft, Text: "Buy rye loaves."})
+	anaNode.Does(decide.EditText{Draft: draft, Text: "Buy 2 loaves."})
+	boNode.Does(decide.EditText{Draft: draft, Text: "Buy rye loaves."})
 	street.Meet(anaNode, boNode)
 	nodetest.AwaitSame(anaNode, boNode)
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)
@@ -172,7 +172,7 @@ func TestCommentReturnsToTheEditor(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	draft := h.Does(wish.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
+	draft := h.Does(decide.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), h, draft)
 	ana.Replace("Sweep", "", " daily")
 	ana.Do(chromedp.SendKeys(chromedp.CSS("#comment"), "Too often?"), webtest.Activate("#say button"))
@@ -185,7 +185,7 @@ func TestPasteStaysLocalUntilItIsKept(t *testing.T) {
 	t.Parallel()
 	browser := webtest.SlowBrowser(t)
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	draft := h.Does(wish.DraftProposal{Title: "Shed", Text: "The code is secret."}).String()
+	draft := h.Does(decide.DraftProposal{Title: "Shed", Text: "The code is secret."}).String()
 	ana := webtest.OpenEditor(t, browser, h, draft)
 	wantUnsent := func(text string) {
 		t.Helper()
@@ -193,7 +193,7 @@ func TestPasteStaysLocalUntilItIsKept(t *testing.T) {
 		ana.AwaitFoot("Keep what you pasted?")
 		ana.AwaitFoot("Not saved yet")
 		time.Sleep(300 * time.Millisecond) // a push that must not happen gives nothing to wait for
-		ana.Does(wish.DraftProposal{Title: "Signs what the node has been sent"})
+		ana.Does(decide.DraftProposal{Title: "Signs what the node has been sent"})
 		if got := readersText(h, draft); strings.Contains(got, "4711") {
 			t.Fatalf("the paste was signed: %s", got)
 		}
@@ -226,7 +226,7 @@ func TestRefusedTypingStaysInTheEditor(t *testing.T) {
 	const passphrase = "plum ladder frost violin"
 	browser := webtest.SlowBrowser(t)
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	draft := h.Does(wish.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
+	draft := h.Does(decide.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
 	ana := webtest.OpenEditor(t, browser, h, draft)
 	hasLength := func(n int) string { return fmt.Sprint(browse.EditorView, ".state.doc.length == ", n) }
 
@@ -249,7 +249,7 @@ func TestRefusedTypingStaysInTheEditor(t *testing.T) {
 	awaitSigned(t, h, draft, "Sweep the floor")
 	ana.AwaitTrue(`page.getElementById('editor-problem').hidden`)
 
-	h.Does(wish.EditText{Draft: draft, Text: "Sweep" + strings.Repeat("\nmore text", 29_999) + " ends"})
+	h.Does(decide.EditText{Draft: draft, Text: "Sweep" + strings.Repeat("\nmore text", 29_999) + " ends"})
 	ana.AwaitTrue(hasLength(300_000))
 	ana.Replace("Sweep", "", "s")
 	ana.AwaitFoot("has reached its limit")
@@ -262,7 +262,7 @@ func TestTypingWaitsForAFullDisk(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	draft := h.Does(wish.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
+	draft := h.Does(decide.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), h, draft)
 	h.Close()
 	dataDir, err := keys.Open(filepath.Dir(h.DataDir.StoreDir()))
@@ -298,7 +298,7 @@ func TestOutdatedStorageDoublesNothing(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	draft := h.Does(wish.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
+	draft := h.Does(decide.DraftProposal{Title: "Shed", Text: "Sweep"}).String()
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), h, draft)
 	ana.Evaluate(`(setItem => Storage.prototype.setItem = function (key, value) {
 		setItem.call(this, key, value)
@@ -329,9 +329,9 @@ func TestSignedMinutesHaveNoEditor(t *testing.T) {
 	_, anaNode, others := nodetest.Willow(t, true, "Bo")
 	boNode := others[0]
 	id := webtest.BeginMeeting(anaNode)
-	anaNode.Does(wish.WriteMinutes{Meeting: id, Text: "The roof"})
-	draft := nodetest.Ask(anaNode, func(v *desk.View) string {
-		m, _ := desk.FindMeeting(v.State, id)
+	anaNode.Does(decide.WriteMinutes{Meeting: id, Text: "The roof"})
+	draft := nodetest.Ask(anaNode, func(v *view.View) string {
+		m, _ := decide.FindMeeting(v.State, id)
 		return m.Doc.String()
 	})
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)
@@ -340,11 +340,11 @@ func TestSignedMinutesHaveNoEditor(t *testing.T) {
 	awaitSigned(t, boNode, draft, "The roof leaks.")
 	for _, officer := range []*nodetest.House{anaNode, boNode} {
 		nodetest.AwaitSame(anaNode, boNode)
-		officer.Does(wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
+		officer.Does(decide.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
 	}
 	ana.AwaitTrue(`!page.getElementById('editor-text').checkVisibility()`)
 
-	anaNode.Does(wish.EditText{Draft: draft, Text: "The roof is fine."})
+	anaNode.Does(decide.EditText{Draft: draft, Text: "The roof is fine."})
 	page := ana.Get("/drafts/" + draft + "?edit")
 	webtest.WantText(t, page, "The roof leaks.", "Minutes signed")
 	if strings.Contains(page, "editor.js") || strings.Contains(page, `name="base"`) {

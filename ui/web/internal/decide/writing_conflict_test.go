@@ -7,8 +7,9 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -25,30 +26,30 @@ func numberOfWording(t *testing.T, page, wording string) string {
 func TestRestoringAConflictNeedsAChoice(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	draft := ana.Does(wish.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
+	draft := ana.Does(decide.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
-	ana.Does(wish.EditText{Draft: draft, Text: depositOf("600", "monthly")})
-	bo.Does(wish.EditText{Draft: draft, Text: depositOf("750", "monthly")})
+	ana.Does(decide.EditText{Draft: draft, Text: depositOf("600", "monthly")})
+	bo.Does(decide.EditText{Draft: draft, Text: depositOf("750", "monthly")})
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
 	shown := readersText(ana, draft)
 	weekly := strings.Replace(shown, "monthly", "weekly", 1)
-	good := ana.Does(wish.EditText{Draft: draft, Text: weekly}).String()
+	good := ana.Does(decide.EditText{Draft: draft, Text: weekly}).String()
 
 	// While the conflict is open, restoring leaves it alone. Moving its line would make it ordinary text.
-	ana.Does(wish.EditText{Draft: draft, Text: shown})
-	ana.Does(wish.EditText{Draft: draft, Restore: good})
-	ana.Refuses(wish.OpenProposal{Draft: draft}, "draft/apart")
+	ana.Does(decide.EditText{Draft: draft, Text: shown})
+	ana.Does(decide.EditText{Draft: draft, Restore: good})
+	ana.Refuses(decide.OpenProposal{Draft: draft}, "draft/apart")
 	first, rest, _ := strings.Cut(weekly, "\n")
-	ana.Refuses(wish.EditText{Draft: draft, Text: rest + "\n" + first}, "writing/conflict-copied")
+	ana.Refuses(decide.EditText{Draft: draft, Text: rest + "\n" + first}, "writing/conflict-copied")
 
 	for _, text := range []string{depositOf("600", "weekly"), "k"} {
-		ana.Does(wish.EditText{Draft: draft, Text: text})
-		ana.Refuses(wish.EditText{Draft: draft, Restore: good}, "version/conflict")
+		ana.Does(decide.EditText{Draft: draft, Text: text})
+		ana.Refuses(decide.EditText{Draft: draft, Restore: good}, "version/conflict")
 	}
 	for _, keep := range [][]int{{0}, {3}, {1, 1}} {
-		ana.Refuses(wish.EditText{Draft: draft, Restore: good, Keep: keep}, "version/wordings")
+		ana.Refuses(decide.EditText{Draft: draft, Restore: good, Keep: keep}, "version/wordings")
 	}
 
 	a := webtest.OpenAsMember(t, ana)
@@ -68,9 +69,9 @@ func TestRestoringAListingsConflictNeedsAChoice(t *testing.T) {
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone)
 	phone.Await("it is let in", nodetest.Joined)
-	id := ana.Does(wish.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
-	describe := func(text string) wish.EditListing {
-		return wish.EditListing{ID: id, Listing: wish.Listing{Text: &text}}
+	id := ana.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
+	describe := func(text string) market.EditListing {
+		return market.EditListing{ID: id, Listing: market.Listing{Text: &text}}
 	}
 	ana.Does(describe("A jar has 200 grams."))
 	nodetest.AwaitSame(ana, phone)
@@ -79,10 +80,10 @@ func TestRestoringAListingsConflictNeedsAChoice(t *testing.T) {
 	phone.Does(describe("A jar has 300 grams."))
 	street.Meet(ana, phone)
 	nodetest.AwaitSame(ana, phone)
-	good := ana.Does(wish.EditListing{ID: id, Listing: wish.Listing{Place: new("Depot")}}).String()
+	good := ana.Does(market.EditListing{ID: id, Listing: market.Listing{Place: new("Depot")}}).String()
 	ana.Does(describe("Sold out"))
 
-	ana.Refuses(wish.EditListing{ID: id, Restore: good}, "version/conflict")
+	ana.Refuses(market.EditListing{ID: id, Restore: good}, "version/conflict")
 	a := webtest.OpenAsMember(t, ana)
 	at := "/offers/" + id + "/history/" + good
 	page := a.Get(at)
@@ -94,20 +95,20 @@ func TestOfficerWhoSignsAgainSeesWhatChanged(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo := others[0]
 	id := webtest.BeginMeeting(ana)
-	ana.Does(wish.WriteMinutes{Meeting: id, Text: "The roof costs 900 euros. Nothing else."})
-	ana.Does(wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Chiara"}})
+	ana.Does(decide.WriteMinutes{Meeting: id, Text: "The roof costs 900 euros. Nothing else."})
+	ana.Does(decide.SignMinutes{Meeting: id, Present: []string{"Ana", "Chiara"}})
 	nodetest.AwaitSame(ana, bo)
-	draft := nodetest.Ask(ana, func(v *desk.View) string {
-		m, _ := desk.FindMeeting(v.State, id)
+	draft := nodetest.Ask(ana, func(v *view.View) string {
+		m, _ := decide.FindMeeting(v.State, id)
 		return "/drafts/" + m.Doc.String()
 	})
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	webtest.CheckPageTexts(t, b, draft+"?edit", "Ana has signed this text")
 	webtest.CheckPageTexts(t, a, "/meetings/"+id, "!Changed since you signed")
 
-	bo.Does(wish.WriteMinutes{Meeting: id, Text: "The roof costs 1900 euros. Nothing else."})
+	bo.Does(decide.WriteMinutes{Meeting: id, Text: "The roof costs 1900 euros. Nothing else."})
 	webtest.CheckPageTexts(t, b, draft+"?edit", "Ana signed an earlier version")
-	bo.Does(wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
+	bo.Does(decide.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}})
 	nodetest.AwaitSame(ana, bo)
 	page := a.Get("/meetings/" + id)
 	webtest.WantText(t, page, "Changed since you signed", "Now listed as present: Bo",
@@ -116,8 +117,8 @@ func TestOfficerWhoSignsAgainSeesWhatChanged(t *testing.T) {
 		t.Errorf("the page does not mark the amount:\n%s", webtest.MainText(page))
 	}
 
-	ana.Does(wish.SignMinutes{Meeting: id})
+	ana.Does(decide.SignMinutes{Meeting: id})
 	late := strings.Repeat("I dissent. ", 100) + "That is all."
-	ana.Does(wish.EditText{Draft: strings.TrimPrefix(draft, "/drafts/"), Text: late})
+	ana.Does(decide.EditText{Draft: strings.TrimPrefix(draft, "/drafts/"), Text: late})
 	webtest.CheckPageTexts(t, a, draft, "not part of the signed minutes", "That is all")
 }

@@ -11,8 +11,8 @@ import (
 	"coop/internal/lab/browse"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -41,11 +41,11 @@ func TestConflictSurvivesTypingUndoAndTheClipboard(t *testing.T) {
 	t.Parallel()
 	street, anaNode, others := nodetest.Willow(t, true, "Bo")
 	boNode := others[0]
-	draft := anaNode.Does(wish.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
 	nodetest.AwaitSame(anaNode, boNode)
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)
 	street.Part(boNode)
-	boNode.Does(wish.EditText{Draft: draft, Text: depositOf("750", "monthly")})
+	boNode.Does(decide.EditText{Draft: draft, Text: depositOf("750", "monthly")})
 	ana.Replace("is ", "500", "600")
 	ana.Do(webtest.Activate("#editor-done"))
 	ana.AwaitTrue(`!location.search`)
@@ -79,7 +79,7 @@ func TestConflictSurvivesTypingUndoAndTheClipboard(t *testing.T) {
 	// Undo does not put the old amount beside the one with which Bo has replaced Ana's.
 	ana.Replace("is ", "750", "8")
 	awaitSigned(t, boNode, draft, depositOf("8", "monthly"))
-	boNode.Does(wish.EditText{Draft: draft, Text: depositOf("900", "monthly")})
+	boNode.Does(decide.EditText{Draft: draft, Text: depositOf("900", "monthly")})
 	ana.AwaitText(depositOf("900", "monthly"))
 	ana.Do(undo)
 	ana.AwaitFoot("those words have been changed since")
@@ -91,7 +91,7 @@ func TestWaitingPasteKeepsOthersEditsOrClashes(t *testing.T) {
 	t.Parallel()
 	_, anaNode, others := nodetest.Willow(t, true, "Bo")
 	boNode := others[0]
-	draft := anaNode.Does(wish.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
 	nodetest.AwaitSame(anaNode, boNode)
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)
 	ana.AcceptLeaving()
@@ -100,7 +100,7 @@ func TestWaitingPasteKeepsOthersEditsOrClashes(t *testing.T) {
 		ana.Do(selectAll)
 		ana.Paste(fmt.Sprintf("%q", pasted))
 		ana.AwaitFoot("Keep what you pasted?")
-		boNode.Does(wish.EditText{Draft: draft, Text: bos})
+		boNode.Does(decide.EditText{Draft: draft, Text: bos})
 		awaitSigned(t, anaNode, draft, bos)
 	}
 
@@ -130,14 +130,14 @@ func TestTypingWhileKeysAreLockedClashesWithWhatArrives(t *testing.T) {
 	t.Parallel()
 	const passphrase = "plum ladder frost violin"
 	_, anaNode, others := nodetest.Willow(t, true, "Bo")
-	draft := anaNode.Does(wish.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Rules", Text: depositOf("500", "monthly")}).String()
 	nodetest.AwaitSame(anaNode, others[0])
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)
 	ana.Post("/computer/guard", "guard", "passphrase", "new", passphrase, "again", passphrase)
 	ana.Post("/computer/guard", "do", "lock")
 	ana.Replace("is ", "500", "600")
 	ana.AwaitFoot("Not saved yet")
-	others[0].Does(wish.EditText{Draft: draft, Text: depositOf("750", "monthly")})
+	others[0].Does(decide.EditText{Draft: draft, Text: depositOf("750", "monthly")})
 	awaitSigned(t, anaNode, draft, depositOf("750", "monthly"))
 	ana.Do(chromedp.SendKeys(chromedp.CSS("#editor-passphrase"), passphrase+"\r"))
 	ana.AwaitFoot("1 conflict to resolve")
@@ -147,7 +147,7 @@ func TestLeavingAndVotingStopForUnsavedTyping(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	_, anaNode, _ := nodetest.Willow(t, true, "Bo")
-	draft := anaNode.Does(wish.DraftProposal{Title: "Rent", Text: "It rises by 3 percent.\nPay to"}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Rent", Text: "It rises by 3 percent.\nPay to"}).String()
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)
 	ana.Replace("Pay to", "", "")
 	ana.Paste(`' DE02 1203'`)
@@ -187,9 +187,9 @@ func TestTypingCanBeCopiedAfterOthersSign(t *testing.T) {
 	_, anaNode, others := nodetest.Willow(t, true, "Bo")
 	boNode := others[0]
 	id := webtest.BeginMeeting(anaNode)
-	anaNode.Does(wish.WriteMinutes{Meeting: id, Text: "The roof leaks.\nReports:"})
-	draft := nodetest.Ask(anaNode, func(v *desk.View) string {
-		m, _ := desk.FindMeeting(v.State, id)
+	anaNode.Does(decide.WriteMinutes{Meeting: id, Text: "The roof leaks.\nReports:"})
+	draft := nodetest.Ask(anaNode, func(v *view.View) string {
+		m, _ := decide.FindMeeting(v.State, id)
 		return m.Doc.String()
 	})
 	nodetest.AwaitSame(anaNode, boNode)
@@ -199,7 +199,7 @@ func TestTypingCanBeCopiedAfterOthersSign(t *testing.T) {
 	ana.Paste(`' the garden.'`)
 	ana.Do(chromedp.KeyEvent(" I dissent."))
 	const unsaved = "Reports: the garden. I dissent."
-	sign := wish.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}}
+	sign := decide.SignMinutes{Meeting: id, Present: []string{"Ana", "Bo"}}
 
 	ana.Do(webtest.Navigate(ana.BaseURL + "/meetings/" + id))
 	ana.AwaitTrue(showsUnsaved(unsaved) + ` && !page.querySelector('button[value=sign]').form.checkValidity()`)
@@ -225,14 +225,14 @@ func TestLinesThatArriveAboveLeaveTheCaretInPlace(t *testing.T) {
 	t.Parallel()
 	_, anaNode, others := nodetest.Willow(t, true, "Bo")
 	text := "Agenda\nRoof\nBins"
-	draft := anaNode.Does(wish.DraftProposal{Title: "Notes", Text: text}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Notes", Text: text}).String()
 	nodetest.AwaitSame(anaNode, others[0])
 	ana := webtest.OpenEditor(t, webtest.SlowBrowser(t), anaNode, draft)
 	ana.Replace("Bins", "", "")
 	caretTop := `(view => view.coordsAtPos(view.state.selection.main.head)?.top)(` + browse.EditorView + `)`
 	for _, lines := range []int{40, 400} {
 		text = strings.Repeat("One more line\n", lines) + text
-		others[0].Does(wish.EditText{Draft: draft, Text: text})
+		others[0].Does(decide.EditText{Draft: draft, Text: text})
 		ana.AwaitText(text)
 		ana.Evaluate(`new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))`)
 		ana.AwaitTrue(caretTop + ` > 0 && ` + caretTop + ` < page.getElementById('editor-foot').getBoundingClientRect().top`)

@@ -9,8 +9,8 @@ import (
 	"coop/internal/lab/browse"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -71,7 +71,7 @@ func reviseInBrowsers(t *testing.T, seed uint64) {
 	browser := webtest.SlowBrowser(t)
 	street, anaNode, others := nodetest.Willow(t, true, "Bo")
 	boNode := others[0]
-	draft := anaNode.Does(wish.DraftProposal{Title: "Letters", Text: start}).String()
+	draft := anaNode.Does(decide.DraftProposal{Title: "Letters", Text: start}).String()
 	nodetest.AwaitSame(anaNode, boNode)
 	ana, bo := webtest.OpenEditor(t, browser, anaNode, draft), webtest.OpenEditor(t, browser, boNode, draft)
 	save := func(e webtest.Editor) {
@@ -125,8 +125,8 @@ func reviseInBrowsers(t *testing.T, seed uint64) {
 
 // mergedText returns a draft's signed text as editors show it.
 func mergedText(h *nodetest.House, draft string) string {
-	return nodetest.Ask(h, func(v *desk.View) string {
-		text, _ := desk.FindText(v.State, draft)
+	return nodetest.Ask(h, func(v *view.View) string {
+		text, _ := view.FindText(v.State, draft)
 		return text.Text
 	})
 }

@@ -6,14 +6,15 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/web/internal/webtest"
 )
 
 func TestEditorIsLoadedOnlyForWriting(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	draft := ana.Does(wish.DraftProposal{Title: "Rules", Text: "Sweep the shed."}).String()
-	vote := ana.Does(wish.OpenProposal{Draft: draft}).String()
+	draft := ana.Does(decide.DraftProposal{Title: "Rules", Text: "Sweep the shed."}).String()
+	vote := ana.Does(decide.OpenProposal{Draft: draft}).String()
 	for path, want := range map[string]bool{
 		"/drafts/" + draft + "?edit": true, "/drafts/" + draft: false, "/drafts/" + draft + "?edit=plain": false,
 		"/drafts/new": false, "/decisions/" + vote + "?edit": false,
@@ -31,7 +32,7 @@ func TestEditorIsLoadedOnlyForWriting(t *testing.T) {
 
 func TestEditorRequestsRefuseBadInput(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	listing := ana.Does(wish.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
+	listing := ana.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
 	for _, c := range []struct{ action, body string }{
 		{"open", `{"doc": `},
 		{"open", `{"doc": "` + listing + `", "client": "12345678"}`},

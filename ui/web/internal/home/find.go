@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/shelf"
+	"coop/node/service"
 	"coop/ui/api"
 	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"
@@ -107,7 +108,7 @@ func (p *searchPage) search(pr *api.Presenter, r *kit.Request, words string) (er
 	p.ShopItems = findShopItems(pr, words)
 	p.Help = help.Embedded().Search(words)
 	p.Items = nil
-	for _, t := range pr.FindItems(words, maxResultsPerKind) {
+	for _, t := range service.FindItems(pr.View, words, maxResultsPerKind) {
 		if t.Kind != "meeting" && r.MayOpenItem(t.Kind) {
 			p.Items = append(p.Items, new(api.Item(t)))
 		}

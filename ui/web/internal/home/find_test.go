@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
@@ -19,7 +19,7 @@ func TestSearchFindsPeopleListingsAndProposals(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Émile")
 	a := webtest.OpenAsMember(t, ana)
 	a.Post("/offers/new", "kind", "offer", "title", "Emil and the detectives")
-	others[0].Does(wish.OpenProposal{Title: "A key for Emile"})
+	others[0].Does(decide.OpenProposal{Title: "A key for Emile"})
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, a.Get("/find?q=emil"), "People É Émile Member", "Emil and the detectives", "A key for Emile")
 	webtest.WantText(t, a.Get("/find?q=zebra"), "No results.")

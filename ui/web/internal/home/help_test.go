@@ -10,7 +10,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
 	"coop/ui/internal/help"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -101,8 +102,8 @@ func TestEveryLinkToHelpFindsItsTarget(t *testing.T) {
 
 func TestSearchFindsGuidesDraftsAndTheShop(t *testing.T) {
 	ana := webtest.NewTemplateCoop(t, "food").Ana
-	ana.Does(wish.DraftProposal{Title: "House rules", Text: "Sweep the veranda on Fridays."})
-	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Name: "Forest honey", Price: "4.50", Add: "6"}}})
+	ana.Does(decide.DraftProposal{Title: "House rules", Text: "Sweep the veranda on Fridays."})
+	ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Name: "Forest honey", Price: "4.50", Add: "6"}}})
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/find?q=teller"), "Teller Glossary", "confirms payments", "Choose three tellers")
 	webtest.WantText(t, a.Get("/find?q=veranda"), "Drafts", "House rules")

@@ -7,7 +7,9 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	thisComputer "coop/node/service/computer"
+	"coop/node/service/peers"
+	"coop/node/service/tellers"
 	"coop/ui/api"
 	"coop/ui/web/internal/computer"
 	"coop/ui/web/internal/decide"
@@ -83,13 +85,13 @@ func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	pr.Section(func() { d.Work = summarizeWork(pr) })
 	d.ShowsBalance = d.Work == nil || hasMoney(pr)
 	_, d.AwaitsLink = pr.State.People.Claims(pr.Me)
-	d.Words = pr.Words && !pr.HasTypedPhrase()
+	d.Words = pr.Words && !thisComputer.HasTypedPhrase(pr.View)
 	d.PhraseOnLoan = pr.Origin.PhraseOnLoan
-	d.TypedPhrase = pr.HasTypedPhrase() && (d.PhraseOnLoan || pr.NeedsPhrase())
+	d.TypedPhrase = thisComputer.HasTypedPhrase(pr.View) && (d.PhraseOnLoan || thisComputer.NeedsPhrase(pr.View))
 	d.Awaited = awaitedTellers(pr)
-	if missed, ok := pr.MissedComputer(); ok {
+	if missed, ok := tellers.MissedComputer(pr.View); ok {
 		d.OwnTellerAway = missed.Name
-		d.MovesSeat = pr.Restored() && pr.NextSeatMove().Step == desk.SeatBlocked
+		d.MovesSeat = pr.Restored() && tellers.NextSeatMove(pr.View).Step == tellers.SeatBlocked
 	}
 	pr.Section(func() { d.NotificationsResponse, err = latestNotifications(pr) })
 	d.Keep = computer.KeepTaskOf(r)
@@ -107,10 +109,10 @@ func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // awaitedTellers returns the other people for whose computers confirmations wait.
 func awaitedTellers(pr *api.Presenter) (owners []api.Who) {
-	if pr.Sample || pr.Reachable() {
+	if pr.Sample || peers.Reachable(pr.View) {
 		return nil
 	}
-	for _, teller := range pr.Tellers() {
+	for _, teller := range tellers.Tellers(pr.View) {
 		if seat, _ := pr.DescribeSeat(teller.Device.Key); !teller.Reached && seat.Member.ID != pr.Me.ID {
 			owners = append(owners, seat.Member)
 		}

@@ -9,7 +9,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/menu"
 	"coop/crdt/rules/wage"
-	"coop/node/desk"
+	"coop/node/service/payroll"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -37,16 +39,16 @@ func summarizeWork(pr *api.Presenter) *workSummary {
 		minutes[e.Status] += e.Minutes
 	}
 	out := &workSummary{
-		Hours: desk.FormatMinutes(minutes[hours.Confirmed] + minutes[hours.Waiting]), Wage: findWage(pr),
+		Hours: work.FormatMinutes(minutes[hours.Confirmed] + minutes[hours.Waiting]), Wage: findWage(pr),
 	}
 	if minutes[hours.Waiting] > 0 {
-		out.Waiting = desk.FormatMinutes(minutes[hours.Waiting])
+		out.Waiting = work.FormatMinutes(minutes[hours.Waiting])
 	}
 	return out
 }
 
 func findWage(pr *api.Presenter) *latestWage {
-	for _, month := range pr.PayMonths() {
+	for _, month := range payroll.PayMonths(pr.View) {
 		list, _ := pr.State.Wages.Booked.Get(wage.ListID(month))
 		if i := slices.IndexFunc(list.Slips, func(s wage.Slip) bool { return s.Worker == pr.Me.ID }); i >= 0 {
 			committed, _ := pr.State.Committed.Wages.Booked.Get(list.ID())
@@ -60,7 +62,7 @@ func findWage(pr *api.Presenter) *latestWage {
 
 // hasMoney reports whether any of the user's balances is not zero.
 func hasMoney(pr *api.Presenter) bool {
-	return slices.ContainsFunc(desk.Units(pr.State), func(unit string) bool {
+	return slices.ContainsFunc(view.Units(pr.State), func(unit string) bool {
 		return pr.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: pr.Me.ID}).Balance != 0
 	})
 }

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"text/template"
 
-	"coop/node/desk"
+	"coop/node/service"
 	"coop/ui/api"
 	"coop/ui/web/internal/home"
 	"coop/ui/web/internal/kit"
@@ -55,11 +55,11 @@ func TestEveryStepIsWorded(t *testing.T) {
 	wording := template.Must(template.New("").Funcs(home.Area.Funcs(v)).Parse(
 		"{{with index (home .).Checklist.Steps 0}}{{.Path}}\n{{.Action}}\n{{.Why}}{{end}}"))
 	for name := range namesIn(t, "../../../../node/desk/*.go", `Step[A-Z]\w* += "([^"]+)"`) {
-		if name == desk.StepTellers {
+		if name == service.StepTellers {
 			continue // only the JSON has it
 		}
 		var out strings.Builder
-		list := &api.Checklist{Steps: []api.Step{{Name: name}, {Name: desk.StepPhrase}}}
+		list := &api.Checklist{Steps: []api.Step{{Name: name}, {Name: service.StepPhrase}}}
 		if err := wording.Execute(&out, kit.Frame{Translator: v, Status: api.Status{Checklist: list}}); err != nil {
 			t.Fatal(err)
 		}

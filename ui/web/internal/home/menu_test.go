@@ -13,8 +13,16 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/menu"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
+	"coop/node/service/payroll"
+	"coop/node/service/people"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -63,9 +71,9 @@ func TestTemplatesChooseMenus(t *testing.T) {
 func TestHiddenPartsStayWithTheirUsers(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
-	bo.Does(wish.CancelExpense{Expense: bo.Does(wish.ClaimExpense{Amount: "3 euro", Note: "Soap"}).String()})
-	bo.Does(wish.AddHours{Hours: "2"})
-	bo.Does(wish.AddListing{Listing: webtest.ListingCalled("Jam")})
+	bo.Does(payments.CancelExpense{Expense: bo.Does(payments.ClaimExpense{Amount: "3 euro", Note: "Soap"}).String()})
+	bo.Does(work.AddHours{Hours: "2"})
+	bo.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")})
 	webtest.WantText(t, webtest.OpenAsMember(t, bo).PostExpecting("/manage/menus", http.StatusConflict, "do", "save", "main", "shop"),
 		"Only membership admins can change the menus")
 	webtest.OpenAsMember(t, ana).Post("/manage/menus", "do", "save", "main", "orders")
@@ -80,10 +88,10 @@ func TestHiddenPartsStayWithTheirUsers(t *testing.T) {
 	wantMenu(bo, "hours expenses")
 	wantMenu(others[1], "")
 	wantMenu(ana, "hours") // she is asked to confirm them
-	bo.Does(wish.ClaimExpense{Amount: "4 euro", Note: "Soap"})
+	bo.Does(payments.ClaimExpense{Amount: "4 euro", Note: "Soap"})
 	nodetest.AwaitSame(append(others, ana)...)
 	wantMenu(ana, "hours expenses")
-	hidden := nodetest.Ask(bo, func(v *desk.View) []menu.Part { return v.HiddenParts(nil) })
+	hidden := nodetest.Ask(bo, func(v *view.View) []menu.Part { return service.HiddenParts(v, nil) })
 	if want := menu.Only(menu.Orders, menu.Expenses, menu.Hours, menu.Offers); !slices.Equal(slices.Sorted(slices.Values(hidden)), want.Hidden) {
 		t.Errorf("Bo does not see %v, want %v", hidden, want.Hidden)
 	}
@@ -93,7 +101,7 @@ func TestHiddenPartsStayWithTheirUsers(t *testing.T) {
 func TestAdviceFollowsTheCoop(t *testing.T) {
 	c := webtest.NewTemplateCoop(t, "food")
 	p := webtest.OpenAsMember(t, c.Ana)
-	c.Ana.Does(wish.Pay{Who: "treasury", Amount: "49"})
+	c.Ana.Does(payments.Pay{Who: "treasury", Amount: "49"})
 	webtest.WantText(t, p.Get("/"), "Ask a treasurer how to pay money in")
 	c.AddBankAccount()
 	if got := linksIn(p.Get("/"), "ul", "slips"); got != "/top-up" {
@@ -120,7 +128,7 @@ func TestEndorsingEndsItsTask(t *testing.T) {
 	guest.Await("joined", nodetest.Joined)
 	p := webtest.OpenAsMember(t, ana)
 	webtest.CheckPageTexts(t, p, "/", "Endorse Gil")
-	ana.Does(wish.Endorse{Who: "Gil"})
+	ana.Does(people.Endorse{Who: "Gil"})
 	webtest.CheckPageTexts(t, p, "/", "!Endorse Gil")
 }
 
@@ -130,7 +138,7 @@ func TestBylawsRequireApproval(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !nodetest.Ask(ana, func(v *desk.View) bool {
+	if !nodetest.Ask(ana, func(v *view.View) bool {
 		i, _ := v.State.People.Invites.Get(code.Key().Public())
 		return i.Asks
 	}) {
@@ -146,22 +154,22 @@ func foodWeek(t *testing.T) (bo *nodetest.House, order string) {
 	in := func(days int, clock string) string {
 		return ana.Now().AddDate(0, 0, days).Format(time.DateOnly) + " " + clock
 	}
-	ana.Does(wish.EnterBankLine{Other: "Bo", Amount: "60"})
-	ana.Does(wish.Endorse{Who: "Bo"})
-	ana.Does(wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: "Mill Farm", File: []byte("code,name,price,case\n" +
+	ana.Does(banking.EnterBankLine{Other: "Bo", Amount: "60"})
+	ana.Does(people.Endorse{Who: "Bo"})
+	ana.Does(orders.ImportCatalogue{SupplierFile: orders.SupplierFile{Supplier: "Mill Farm", File: []byte("code,name,price,case\n" +
 		"apples,Apples (1 kg),2.60,1\nbox,Box of vegetables,14.00,1\nbread,Sourdough bread,4.20,1\neggs,Six eggs,2.80,1\n" +
 		"milk,Whole milk,1.40,6\n")}})
-	order = ana.Does(wish.OpenOrder{
-		SupplierFile: wish.SupplierFile{Supplier: "Mill Farm"}, Closes: in(2, "20:00"), Pickup: in(4, "17:00"),
+	order = ana.Does(orders.OpenOrder{
+		SupplierFile: orders.SupplierFile{Supplier: "Mill Farm"}, Closes: in(2, "20:00"), Pickup: in(4, "17:00"),
 	}).String()
-	shift := ana.Does(wish.OpenShift{Title: "Sort the delivery", Start: in(4, "15:00"), End: "17:00"}).String()
-	ana.Does(wish.OpenShift{Title: "Sweep", Start: in(1, "15:00"), End: "17:00"})
-	ana.Does(wish.CallMeeting{Title: "Members’ meeting", Start: in(20, "19:00"), Secretary: "Bo", Agenda: "Suppliers"})
-	ana.Does(wish.OpenProposal{Title: "Keep the pickup open until 20:00"})
+	shift := ana.Does(work.OpenShift{Title: "Sort the delivery", Start: in(4, "15:00"), End: "17:00"}).String()
+	ana.Does(work.OpenShift{Title: "Sweep", Start: in(1, "15:00"), End: "17:00"})
+	ana.Does(decide.CallMeeting{Title: "Members’ meeting", Start: in(20, "19:00"), Secretary: "Bo", Agenda: "Suppliers"})
+	ana.Does(decide.OpenProposal{Title: "Keep the pickup open until 20:00"})
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
-	bo.Does(wish.JoinShift{Shift: shift})
-	bo.Does(wish.FillBasket{Order: order, Lines: []wish.BasketLine{{Code: "apples", Count: "2"}, {Code: "box", Count: "1"}}})
+	bo.Does(banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(bo)})
+	bo.Does(work.JoinShift{Shift: shift})
+	bo.Does(orders.FillBasket{Order: order, Lines: []orders.BasketLine{{Code: "apples", Count: "2"}, {Code: "box", Count: "1"}}})
 	nodetest.AwaitSame(ana, bo)
 	return bo, "/orders/" + order
 }
@@ -194,7 +202,7 @@ func TestPageJoinsItsMenuOnceUsed(t *testing.T) {
 			t.Errorf("%s does not lead to the shifts", path)
 		}
 	}
-	ana.Does(wish.OpenShift{Title: "Sweep", Start: ana.Now().AddDate(0, 0, 3).Format(time.DateOnly) + " 15:00", End: "17:00"})
+	ana.Does(work.OpenShift{Title: "Sweep", Start: ana.Now().AddDate(0, 0, 3).Format(time.DateOnly) + " 15:00", End: "17:00"})
 	if got := linksIn(p.Get("/orders"), "ul", "pages"); got != "/orders /shifts" {
 		t.Errorf("with a shift, the sidebar lists %q", got)
 	}
@@ -205,15 +213,15 @@ func TestWorkersHomeShowsHoursAndPay(t *testing.T) {
 	bo, day := others[0], ana.Now().AddDate(0, 0, -ana.Now().Day()-3).Format(time.DateOnly)
 	nodetest.Decide([]string{"pay-rate:15 euro,hour," + day}, ana, bo)
 	nodetest.Decide([]string{"office:Bo,treasurer"}, ana, bo)
-	ana.Does(wish.ChooseParts{Main: "hours"})
-	ana.Does(wish.AddHours{Hours: "3", Day: day})
-	ana.Does(wish.AddHours{Hours: "7:30"})
-	ana.Does(wish.EnterWages{Month: day[:7], Slips: []wish.WageFigures{{Who: "Ana", Gross: "45", Net: "38"}}})
+	ana.Does(service.ChooseParts{Main: "hours"})
+	ana.Does(work.AddHours{Hours: "3", Day: day})
+	ana.Does(work.AddHours{Hours: "7:30"})
+	ana.Does(payroll.EnterWages{Month: day[:7], Slips: []payroll.WageFigures{{Who: "Ana", Gross: "45", Net: "38"}}})
 	p := webtest.OpenAsMember(t, ana)
 	webtest.CheckPageTexts(t, p, "/", "Your hours this month 7:30", "!net pay", "!Your balance")
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.ReviewWages{Month: day[:7]})
-	ana.Does(wish.Pay{Who: "treasury", Amount: "2 euro"})
+	bo.Does(payroll.ReviewWages{Month: day[:7]})
+	ana.Does(payments.Pay{Who: "treasury", Amount: "2 euro"})
 	nodetest.AwaitSame(ana, bo)
 	webtest.CheckPageTexts(t, p, "/", "Your latest net pay €38.00", "Your balance")
 }
@@ -222,14 +230,14 @@ func TestSpendingOnCreditIsNoTopUp(t *testing.T) {
 	c := webtest.NewTemplateCoop(t, "food")
 	c.AddBankAccount()
 	bo := c.Guest("Bo")
-	c.Ana.Does(wish.Endorse{Who: "Bo"})
+	c.Ana.Does(people.Endorse{Who: "Bo"})
 	nodetest.AwaitSame(c.Ana, bo)
-	bo.Does(wish.Pay{Who: "treasury", Amount: "12"})
+	bo.Does(payments.Pay{Who: "treasury", Amount: "12"})
 	p := webtest.OpenAsMember(t, bo)
 	webtest.WantNoText(t, p.Get("/"), "Top up your balance (done)")
-	paid := c.Ana.Does(wish.Pay{Who: "Bo", Amount: "13"})
+	paid := c.Ana.Does(payments.Pay{Who: "Bo", Amount: "13"})
 	nodetest.AwaitSame(c.Ana, bo)
-	bo.Does(wish.Accept{Payment: paid.String()})
+	bo.Does(payments.Accept{Payment: paid.String()})
 	webtest.WantText(t, p.Get("/"), "Top up your balance (done)")
 }
 
@@ -244,7 +252,7 @@ func TestMoreHasOnlyTheTabsThatDoNotFit(t *testing.T) {
 func TestSetupAddsAHiddenPartForEveryone(t *testing.T) {
 	c := webtest.NewTemplateCoop(t, "food")
 	ana, bo := webtest.OpenAsMember(t, c.Ana), c.Guest("Bo")
-	c.Ana.Does(wish.Endorse{Who: "Bo"})
+	c.Ana.Does(people.Endorse{Who: "Bo"})
 	ana.PostExpecting("/manage/menus", http.StatusBadRequest, "do", "add", "page", "//elsewhere")
 	webtest.WantText(t, ana.Post("/manage/menus", "do", "add", "page", "/offers"), "No listings here yet")
 	nodetest.AwaitSame(c.Ana, bo)

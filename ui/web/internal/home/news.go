@@ -12,7 +12,11 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -42,24 +46,24 @@ func showNotifications(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	all, err := api.NotificationsRoute.Answer(pr, api.Nothing{})
 	d := notificationsPage{NotificationsResponse: all}
-	const read desk.Why = ""
-	byCause := map[desk.Why][]api.Notification{}
+	const read view.Why = ""
+	byCause := map[view.Why][]api.Notification{}
 	for _, n := range all.Notifications {
-		cause := desk.Why(n.Why)
-		if !n.New && cause != desk.WhyDue {
+		cause := view.Why(n.Why)
+		if !n.New && cause != view.WhyDue {
 			cause = read
 		}
 		byCause[cause] = append(byCause[cause], n)
 	}
 	for _, group := range []notificationGroup{
-		{r.Say("Ending soon"), byCause[desk.WhyDue]},
-		{r.Say("Your account"), byCause[desk.WhyAccount]},
-		{r.Say("Your posts"), byCause[desk.WhyYours]},
-		{r.Say("Where you commented"), byCause[desk.WhyCommented]},
-		{r.Say("What you follow"), byCause[desk.WhyFollowed]},
-		{r.Say("Saved searches"), byCause[desk.WhySearch]},
-		{r.Say("For treasurers"), byCause[desk.WhyTreasurer]},
-		{r.Say("For everyone"), byCause[desk.WhyAll]},
+		{r.Say("Ending soon"), byCause[view.WhyDue]},
+		{r.Say("Your account"), byCause[view.WhyAccount]},
+		{r.Say("Your posts"), byCause[view.WhyYours]},
+		{r.Say("Where you commented"), byCause[view.WhyCommented]},
+		{r.Say("What you follow"), byCause[view.WhyFollowed]},
+		{r.Say("Saved searches"), byCause[view.WhySearch]},
+		{r.Say("For treasurers"), byCause[view.WhyTreasurer]},
+		{r.Say("For everyone"), byCause[view.WhyAll]},
 		{r.Say("Already read"), byCause[read]},
 	} {
 		if group.Notifications != nil {
@@ -159,9 +163,9 @@ func streamNotices(v *kit.Request) {
 
 // countUnread returns the number of unread notifications.
 func countUnread(in *kit.Backend, ctx context.Context) (n int) {
-	_ = in.Node.Read(ctx, func(v *desk.View) { // a stopped node has none
+	_ = in.Node.Read(ctx, func(v *view.View) { // a stopped node has none
 		if v.State != nil && v.Known {
-			_, n = v.Notifications()
+			_, n = service.Notifications(v)
 		}
 	})
 	return n
@@ -173,13 +177,13 @@ const maxHomeNotifications = 5
 // latestNotifications returns the newest unread notifications, except those about something that Home shows as a task.
 func latestNotifications(pr *api.Presenter) (api.NotificationsResponse, error) {
 	waits := map[record.ID]bool{}
-	for _, p := range pr.AwaitingVote() {
+	for _, p := range decide.AwaitingVote(pr.View) {
 		waits[p.ID] = true
 	}
-	for _, p := range pr.AwaitingAnswer() {
+	for _, p := range payments.AwaitingAnswer(pr.View) {
 		waits[p.ID] = true
 	}
-	for _, l := range pr.UnsettledListings() {
+	for _, l := range market.UnsettledListings(pr.View) {
 		waits[l.ID] = true
 	}
 	all, err := api.NotificationsRoute.Answer(pr, api.Nothing{})

@@ -10,7 +10,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -24,7 +25,7 @@ func TestEachNotificationIsShownOnce(t *testing.T) {
 	}
 	webtest.WantText(t, a.Get("/news"), "Nothing new since")
 	bread := webtest.PagePath(b.Post("/offers/new", "kind", "offer", "title", "Bread"))
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1.5", Unit: "hour"})
+	bo.Does(payments.Pay{Who: "Ana", Amount: "1.5", Unit: "hour"})
 	nodetest.AwaitSame(ana, bo)
 	page := a.Get("/news")
 	webtest.WantText(t, page, "2 unread notifications", "Your account Bo", "1 h 30 min", "For everyone Bo")
@@ -99,7 +100,7 @@ func TestDesktopNoticesNeedConsentAndGiveOnlyACount(t *testing.T) {
 	await(`self.listens`) // earlier changes would not be announced
 	kind, title := "offer", "Bread for nobody else to read"
 	for range 3 {
-		bo.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
+		bo.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
 	}
 	nodetest.AwaitSame(ana, bo)
 	await(`self.told.length > 0`)

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/reason"
-	"coop/node/wish"
+	"coop/node/service"
 	"coop/ui/api"
 	"coop/ui/web/internal/books"
 	"coop/ui/web/internal/kit"
@@ -114,13 +114,13 @@ func addFeature(v *kit.Request) (string, error) {
 		return "", reason.New("request/field", "page")
 	}
 	part := kit.Frame{Site: v.Server.Site}.PartOf(path)
-	cmd := wish.ChooseParts{Show: []string{string(part)}}
+	cmd := service.ChooseParts{Show: []string{string(part)}}
 	return v.SignAndConfirm(cmd, v.Say("The menus are saved for everyone."), path)
 }
 
 // saveParts hides the parts that are not ticked, except the main job.
 func saveParts(v *kit.Request) (string, error) {
-	cmd := wish.ChooseParts{Main: v.Typed("main"), Show: v.PostForm["show"]}
+	cmd := service.ChooseParts{Main: v.Typed("main"), Show: v.PostForm["show"]}
 	parts, err := kit.Call(v, api.PartsRoute, api.Nothing{})
 	if err != nil {
 		return "", err

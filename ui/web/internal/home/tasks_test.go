@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -21,7 +21,7 @@ func TestTasksAreDoneOrDismissedOnHome(t *testing.T) {
 	webtest.WantText(t, a.Post("/", "do", "propose-guests", "who", webtest.FieldValue(t, page, "who")), "Bo")
 	webtest.WantNoText(t, a.Get("/"), "New guests")
 
-	ana.Votes(nodetest.Ask(ana, func(v *desk.View) record.ID { return v.OpenProposals()[0].ID }), "yes")
+	ana.Votes(nodetest.Ask(ana, func(v *view.View) record.ID { return v.OpenProposals()[0].ID }), "yes")
 	nodetest.AwaitSame(ana, others[0])
 	nodetest.Decide([]string{"budget:Bo,3 euro,Paint,0,0"}, ana, others[0])
 	page = a.Get("/")
@@ -43,7 +43,7 @@ func TestSimilarTasksShareALine(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	p := webtest.OpenAsMember(t, ana)
 	pay := func(amount string) {
-		others[0].Does(wish.Pay{Who: "Ana", Amount: amount, Unit: "euro"})
+		others[0].Does(payments.Pay{Who: "Ana", Amount: amount, Unit: "euro"})
 		nodetest.AwaitSame(ana, others[0])
 	}
 	pay("1.10")
@@ -91,7 +91,7 @@ func TestChecklistLinksOnlyPossibleSteps(t *testing.T) {
 func taskForms(t *testing.T, covered map[string]bool) {
 	a := webtest.NewFormCoop(t, covered)
 	ana := a.House
-	pay := wish.Pay{Who: "Ana", Amount: "3", Unit: "euro"}
+	pay := payments.Pay{Who: "Ana", Amount: "3", Unit: "euro"}
 	a.Send("/", "accept", "id", a.ByBo(pay))
 	a.Send("/", "decline", "id", a.ByBo(pay))
 	withApproval, err := ana.Invite(t.Context(), 2, 0, true)
@@ -99,7 +99,7 @@ func taskForms(t *testing.T, covered map[string]bool) {
 		t.Fatal(err)
 	}
 	a.Street.Meet(ana, nodetest.Join(t, a.Street, withApproval.Code, "Emre"))
-	ana.Await("Emre asks to join", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
+	ana.Await("Emre asks to join", func(v *view.View) bool { return len(v.PendingJoins()) > 0 })
 	a.Send("/", "admit", "member", "") // as a guest, who can then be proposed
 	a.Send("/", "propose-guests")
 

@@ -3,7 +3,7 @@ package kit
 import (
 	"html/template"
 
-	"coop/node/desk"
+	"coop/node/service/peers"
 	"coop/ui/api"
 )
 
@@ -16,18 +16,18 @@ func (v Translator) deliveryMark(d api.Delivery) template.HTML {
 		}
 		return `<span class="` + class + `">` + Icon(icon) + `<span>` + text + `</span></span>`
 	}
-	switch state := desk.Delivery(d.State); {
+	switch state := peers.Delivery(d.State); {
 	case state == "":
 		return ""
-	case state == desk.DeliverySaved:
+	case state == peers.DeliverySaved:
 		return mark("check", v.Say("Saved on this computer"))
-	case state == desk.DeliveryUnsent:
+	case state == peers.DeliveryUnsent:
 		return mark("circle-dashed", v.Say("Not delivered yet"))
-	case state == desk.DeliverySending:
+	case state == peers.DeliverySending:
 		return mark("refresh-cw", v.Say("Sending…"))
-	case state == desk.DeliveryUnknown:
+	case state == peers.DeliveryUnknown:
 		return mark("clock", v.Say("Delivery not known yet"))
-	case state != desk.DeliveryReached:
+	case state != peers.DeliveryReached:
 		return mark("stamp", v.Say("Confirmed"))
 	case d.Pending:
 		return mark("check", v.Say("Reached others, not confirmed yet"))

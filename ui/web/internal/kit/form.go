@@ -10,7 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
@@ -21,7 +21,7 @@ const NoID = ""
 // named idField is the {id} of the path instead. An empty number is 0, and fields of other types stay zero.
 //
 // Use it only if the form has exactly those fields. Otherwise a request could set one that the page never offered.
-func DecodeForm[W wish.Command](v *Request, idField string) (cmd W, err error) {
+func DecodeForm[W command.Command](v *Request, idField string) (cmd W, err error) {
 	for field, value := range reflect.ValueOf(&cmd).Elem().Fields() {
 		switch name, _, _ := strings.Cut(field.Tag.Get("json"), ","); {
 		case value.Kind() == reflect.String && name == idField:
@@ -40,7 +40,7 @@ func DecodeForm[W wish.Command](v *Request, idField string) (cmd W, err error) {
 }
 
 // SignForm returns the action of a form that [DecodeForm] can read. It stays on the same page.
-func SignForm[W wish.Command](idField string) func(*Request) (string, error) {
+func SignForm[W command.Command](idField string) func(*Request) (string, error) {
 	return func(v *Request) (string, error) {
 		cmd, err := DecodeForm[W](v, idField)
 		if err != nil {
@@ -51,13 +51,13 @@ func SignForm[W wish.Command](idField string) func(*Request) (string, error) {
 }
 
 // Sign executes a command, and stays on the same page.
-func (v *Request) Sign(cmd wish.Command) (string, error) {
+func (v *Request) Sign(cmd command.Command) (string, error) {
 	_, err := v.Do(cmd)
 	return "", err
 }
 
 // SignAndConfirm executes a command, and on success shows a confirmation on the page at next.
-func (v *Request) SignAndConfirm(cmd wish.Command, done template.HTML, next string) (string, error) {
+func (v *Request) SignAndConfirm(cmd command.Command, done template.HTML, next string) (string, error) {
 	_, err := v.Do(cmd)
 	if err == nil {
 		v.SetConfirmation(done)
@@ -80,14 +80,14 @@ func CallAndConfirm[Q, A any](v *Request, r api.Route[Q, A], q Q, done template.
 }
 
 // SignAndOpen executes a command, and leads to what it made: the address is prefix followed by the record's ID.
-func (v *Request) SignAndOpen(prefix string, cmd wish.Command) (string, error) {
+func (v *Request) SignAndOpen(prefix string, cmd command.Command) (string, error) {
 	made, err := v.Do(cmd)
 	return prefix + made.ID.String(), err
 }
 
 // Review shows the review of a command, or its form with an error if the command would be refused. It signs nothing.
 // err is the error from reading the form, if any.
-func (v *Request) Review(cmd wish.Command, err error) (string, error) {
+func (v *Request) Review(cmd command.Command, err error) (string, error) {
 	if err == nil {
 		err = v.Backend.Client.Try(v.Context(), cmd)
 	}

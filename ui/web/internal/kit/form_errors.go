@@ -14,7 +14,7 @@ import (
 
 	"coop/crdt/text"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/service"
 	"coop/ui/api"
 )
 
@@ -227,5 +227,5 @@ func FindReason(said *api.Localized, code string) *api.Localized {
 
 // TopUpHelps reports whether a message advises a top-up.
 func (f Frame) TopUpHelps(said api.Localized) bool {
-	return said.Hint == f.LocalizeError(desk.TopUpRemedy()).Hint
+	return said.Hint == f.LocalizeError(service.TopUpRemedy()).Hint
 }

@@ -5,12 +5,12 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
 // A guest's pages show only the accounts that they use. Every route is closed to guests unless it is listed in
-// [Site.OpenToGuests], and the others are built from a view that screens its answers; see [desk.View.ForPages].
+// [Site.OpenToGuests], and the others are built from a view that screens its answers; see [view.View.ForPages].
 // The bylaw privacy limits the pages of most members in the same way; see [Site.OpenUnder].
 
 // OpenToGuests names the routes that guests and former members may open, and returns s.
@@ -39,7 +39,7 @@ func (s *Site) OpenUnder(routes map[string][]string) *Site {
 // viewLimits says what a page's view hides.
 type viewLimits struct {
 	guest      bool
-	discretion string // see [desk.View.Discretion]
+	discretion string // see [view.View.Discretion]
 }
 
 func limitsOf(pr *api.Presenter) viewLimits { return viewLimits{!pr.SeesAll(), pr.Discretion()} }
@@ -58,7 +58,7 @@ func (s *Site) checkOpen(pr *api.Presenter, p Route) error {
 }
 
 // pageView returns the view from which pages are built.
-func (visit *Request) pageView(v *desk.View) *api.Presenter {
+func (visit *Request) pageView(v *view.View) *api.Presenter {
 	v.Sample = visit.Server.Sample
 	return api.NewPresenter(v.ForPages(), visit.Speaker())
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -74,7 +74,7 @@ func (v *Request) chosenAccount(own *api.Presenter) string {
 			return c.Value
 		}
 	}
-	if owner, ok := desk.HouseholdOf(own.State.People, own.Me); ok {
+	if owner, ok := view.HouseholdOf(own.State.People, own.Me); ok {
 		return owner.String()
 	}
 	return ""

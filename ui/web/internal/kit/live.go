@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 const (
@@ -74,7 +74,7 @@ func sendRefresh(w http.ResponseWriter) error {
 // stopped.
 func (in *Backend) version(ctx context.Context) (string, error) {
 	records, committed := 0, 0
-	err := in.Node.Read(ctx, func(v *desk.View) {
+	err := in.Node.Read(ctx, func(v *view.View) {
 		if v.State != nil && v.Known {
 			records, committed = v.State.Records, v.State.Order
 		}

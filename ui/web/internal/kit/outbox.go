@@ -9,7 +9,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/node"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
@@ -19,7 +19,7 @@ import (
 
 // DoOrKeep is like [Request.Do] for the basket or the vote on a page with an {id}, and reports whether the command went
 // to the outbox instead. Its action must be in [Subject.SkipsStartCheck].
-func (v *Request) DoOrKeep(cmd wish.Command) (kept bool, err error) {
+func (v *Request) DoOrKeep(cmd command.Command) (kept bool, err error) {
 	if !v.Server.OnPhone() {
 		_, err = v.Do(cmd)
 		return false, err

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coop/crdt/rules/member"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 // CanDo reports whether a list of actions has the given one.
@@ -16,5 +16,5 @@ func (f Frame) Holds(office string) bool { return slices.Contains(f.Status.Offic
 // Supports reports whether the co-op's rules have a feature.
 func (f Frame) Supports(feature member.Feature) bool { return feature.In(f.Status.Rules) }
 
-// MustUpgrade reports whether the co-op does no new business until it has upgraded. See [desk.WorkingRules].
-func (f Frame) MustUpgrade() bool { return f.Status.Rules != 0 && f.Status.Rules < desk.WorkingRules }
+// MustUpgrade reports whether the co-op does no new business until it has upgraded. See [view.WorkingRules].
+func (f Frame) MustUpgrade() bool { return f.Status.Rules != 0 && f.Status.Rules < view.WorkingRules }

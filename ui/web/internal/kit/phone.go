@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -76,7 +76,7 @@ func (in *Backend) awaitStartCheck(ctx context.Context) {
 
 func (in *Backend) checksStart(ctx context.Context) bool {
 	checks := false
-	err := in.Node.Read(ctx, func(v *desk.View) { checks = v.Broken != nil && v.Broken.Code == StartCheck })
+	err := in.Node.Read(ctx, func(v *view.View) { checks = v.Broken != nil && v.Broken.Code == StartCheck })
 	return err == nil && checks
 }
 

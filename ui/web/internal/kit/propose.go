@@ -5,7 +5,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
 	"coop/ui/api"
 )
 
@@ -26,7 +27,7 @@ func (f Frame) DecidesAlone() bool { return f.alone }
 
 // Propose opens a proposal, and leads to its page. If the form promised to decide at once and the user still can, it
 // also casts their yes. A proposal that has then passed leads to the page at result instead, unless that is empty.
-func (v *Request) Propose(cmd wish.Command, result string) (string, error) {
+func (v *Request) Propose(cmd command.Command, result string) (string, error) {
 	made, err := v.Do(cmd)
 	id := made.ID.String()
 	page := "/decisions/" + id
@@ -43,7 +44,7 @@ func (v *Request) Propose(cmd wish.Command, result string) (string, error) {
 	if !alone {
 		return page, nil
 	}
-	if _, err := v.Do(wish.Vote{Proposal: id, Option: string(proposal.Yes)}); err != nil {
+	if _, err := v.Do(decide.Vote{Proposal: id, Option: string(proposal.Yes)}); err != nil {
 		return page, nil
 	}
 	p, err := Call(v, api.ProposalRoute, api.IDRequest{ID: id})

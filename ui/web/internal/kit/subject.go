@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -62,7 +62,7 @@ type Subject struct {
 	Parts map[string]menu.Part
 
 	Links func(Frame) []MenuLink                  // its menu entries; may be nil
-	Tasks func(Frame) map[desk.TaskKind]TaskStyle // how Home shows its kinds of tasks; may be nil
+	Tasks func(Frame) map[view.TaskKind]TaskStyle // how Home shows its kinds of tasks; may be nil
 }
 
 // Stage says in which state of its data folder a server offers a page.
@@ -112,8 +112,8 @@ type TaskStyle struct {
 func FixedPath(path string) func(api.Task) string { return func(api.Task) string { return path } }
 
 // TaskStyles returns the styles of all subjects.
-func (f Frame) TaskStyles() map[desk.TaskKind]TaskStyle {
-	all := map[desk.TaskKind]TaskStyle{}
+func (f Frame) TaskStyles() map[view.TaskKind]TaskStyle {
+	all := map[view.TaskKind]TaskStyle{}
 	for _, s := range f.Site.Subjects {
 		if s.Tasks != nil && len(f.Status.Tasks) > 0 {
 			maps.Copy(all, s.Tasks(f))

@@ -3,13 +3,13 @@ package kit
 import (
 	"cmp"
 
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
 // TaskCard words a task. Unless its style does that, it is shown as its message, with a link to its subject.
 func (f Frame) TaskCard(task api.Task) TaskCard {
-	style := f.TaskStyles()[desk.TaskKind(task.Kind)]
+	style := f.TaskStyles()[view.TaskKind(task.Kind)]
 	c := TaskCard{Task: task, Path: f.subjectPath(task) + style.Suffix}
 	if style.Describe != nil {
 		style.Describe(f, &c)
@@ -46,10 +46,10 @@ func (f Frame) subjectPath(task api.Task) string {
 }
 
 // TaskTabs returns the tab that counts each kind of task that the user has.
-func (f Frame) TaskTabs() map[desk.TaskKind]string {
+func (f Frame) TaskTabs() map[view.TaskKind]string {
 	all := f.MenuLinks()
 	styles := f.TaskStyles()
-	tabs := map[desk.TaskKind]string{}
+	tabs := map[view.TaskKind]string{}
 	for _, group := range f.Status.TaskGroups() {
 		tabs[group.Kind] = f.Site.tabFor(all, cmp.Or(styles[group.Kind].Tab, "/"))
 	}

@@ -13,8 +13,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -62,7 +62,7 @@ func (visit *Request) Show(p Route) {
 		if visit.Header.Get("HX-Request") == "" { // a page that is left open must cause no traffic
 			visit.Backend.Node.Probe()
 		}
-		asked := visit.Backend.Node.Read(visit.Context(), func(v *desk.View) {
+		asked := visit.Backend.Node.Read(visit.Context(), func(v *view.View) {
 			pr := visit.pageView(v)
 			visit.limits = limitsOf(pr)
 			visit.Translator = visit.Server.withNouns(visit.Translator, pr.Nouns)
@@ -135,7 +135,7 @@ func (visit *Request) ReadView(at func(*api.Presenter) error) (err error) {
 	if visit.building != nil { // the node would wait for itself
 		return at(visit.building)
 	}
-	asked := visit.Backend.Node.Read(visit.Context(), func(v *desk.View) {
+	asked := visit.Backend.Node.Read(visit.Context(), func(v *view.View) {
 		var pr *api.Presenter
 		if pr, err = visit.pageView(v).OnBehalfOfOwner(node.Behalf(visit.Context())); err == nil {
 			err = at(pr)
@@ -269,7 +269,7 @@ type confirmation struct {
 
 // Do executes a command, at most once for the posted form. It waits for the outcome even if the browser has gone
 // away, because the form must be remembered as sent if it was signed.
-func (v *Request) Do(cmd wish.Command) (api.CommandResult, error) {
+func (v *Request) Do(cmd command.Command) (api.CommandResult, error) {
 	if err := v.checkSynced(); err != nil {
 		return api.CommandResult{}, err
 	}

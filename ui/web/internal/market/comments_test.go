@@ -7,7 +7,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -19,7 +20,7 @@ func TestCommentsAreEditedWithdrawnAndHidden(t *testing.T) {
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	same := func() { nodetest.AwaitSame(ana, bo) }
 	bread := webtest.PagePath(a.Post("/offers/new", "kind", "offer", "title", "Bread"))
-	said := ana.Does(wish.Comment{About: strings.TrimPrefix(bread, "/offers/"), Text: "It is ray."}).String()
+	said := ana.Does(market.Comment{About: strings.TrimPrefix(bread, "/offers/"), Text: "It is ray."}).String()
 	webtest.WantText(t, a.Post(bread, "do", "reword", "id", said, "new", "It is rye."), "It is rye.", "edited")
 	same()
 	page := b.Get(bread)
@@ -34,10 +35,10 @@ func TestCommentsAreEditedWithdrawnAndHidden(t *testing.T) {
 	webtest.WantText(t, b.Post(bread, "do", "show-here", "id", said), "It is rye.")
 	webtest.WantText(t, b.PostExpecting(bread, http.StatusConflict, "do", "hide", "id", said, "why", "rude"), "There is a problem")
 
-	office := ana.Does(wish.OpenProposal{Title: "Bo moderates", Effects: []string{"office:Bo,moderator"}})
+	office := ana.Does(decide.OpenProposal{Title: "Bo moderates", Effects: []string{"office:Bo,moderator"}})
 	for _, h := range []*nodetest.House{ana, bo} {
 		same()
-		h.Does(wish.Vote{Proposal: office.String(), Option: "yes"})
+		h.Does(decide.Vote{Proposal: office.String(), Option: "yes"})
 	}
 	same()
 	webtest.WantText(t, b.PostExpecting(bread, http.StatusBadRequest, "do", "hide", "id", said), "There is a problem")
@@ -58,7 +59,7 @@ func TestErasureSaysWhatRemainsAndQuotesNothing(t *testing.T) {
 	bo := others[0]
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	bread, _ := bo.Offers("Bread")
-	said := "/erase/" + bo.Does(wish.Comment{About: bread.String(), Text: "It is rye."}).String()
+	said := "/erase/" + bo.Does(market.Comment{About: bread.String(), Text: "It is rye."}).String()
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
 	webtest.WantText(t, b.Get(said), "It is rye.", "What is not erased", "Older backups")

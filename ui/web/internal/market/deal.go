@@ -10,8 +10,8 @@ import (
 	"coop/crdt/rules/deal"
 	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -59,16 +59,16 @@ type dealPage struct {
 }
 
 var dealActions = kit.Actions{
-	"accept": kit.SignForm[wish.AcceptDeal]("deal"), "decline": kit.SignForm[wish.DeclineDeal]("deal"),
-	"cancel": kit.SignForm[wish.CancelDeal]("deal"), "return": kit.SignForm[wish.ReturnLoan]("deal"),
-	"dispute": kit.SignForm[wish.DisputeDeal]("deal"), "deliver": deliverDeal, "receive": receiveDeal,
+	"accept": kit.SignForm[market.AcceptDeal]("deal"), "decline": kit.SignForm[market.DeclineDeal]("deal"),
+	"cancel": kit.SignForm[market.CancelDeal]("deal"), "return": kit.SignForm[market.ReturnLoan]("deal"),
+	"dispute": kit.SignForm[market.DisputeDeal]("deal"), "deliver": deliverDeal, "receive": receiveDeal,
 	"settle": settleDeal, "review": reviewDeal, "close": closeNeed, "hide": shared.HideContent,
 	"show": shared.UnhideContent,
 }
 
 func showDeal(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	q := api.IDRequest{ID: r.PathValue("id")}
-	d, err := desk.FindDeal(pr.State, q.ID)
+	d, err := view.FindDeal(pr.State, q.ID)
 	if err != nil {
 		if rejected, none := api.RecordRoute.Answer(pr, q); none == nil && rejected.Problem != nil {
 			return kit.Page{Redirect: "/records/" + rejected.ID.String()}, nil // it says why the request failed
@@ -78,7 +78,7 @@ func showDeal(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	r.OfferAccounts(d.HasParty)
 	p := dealPage{
 		Party: d.HasParty(pr.Me.ID), Provides: d.Provider() == pr.Me.ID, Listed: pr.State.Listings.Has(d.Listing),
-		NeedMet: pr.NeedMet(d), WorkDay: pr.Now, Echo: shared.EchoHours(pr, r.Typed("amount"), d.Unit),
+		NeedMet: market.NeedMet(pr.View, d), WorkDay: pr.Now, Echo: shared.EchoHours(pr, r.Typed("amount"), d.Unit),
 		Talk: shared.FindTradeTalk(pr, r, d.ID),
 	}
 	if p.Deal, err = api.DealRoute.Answer(pr, q); err != nil {
@@ -138,26 +138,26 @@ func (f dealHelpers) Status(d api.Deal) template.HTML {
 }
 
 func closeNeed(v *kit.Request) (string, error) {
-	return v.Sign(wish.CloseListing{ID: v.Typed("listing")})
+	return v.Sign(market.CloseListing{ID: v.Typed("listing")})
 }
 
 func deliverDeal(v *kit.Request) (string, error) {
 	if shared.NeedsHoursEcho(v) {
 		return kit.ShowAgain, nil
 	}
-	return v.Sign(wish.DeliverDeal{
+	return v.Sign(market.DeliverDeal{
 		Deal: v.PathValue("id"), Amount: v.Typed("amount"), Day: v.Typed("day"), Note: v.Typed("note"),
 	})
 }
 
 // receiveDeal pays the amount that the page showed. It fails if the provider has changed that since.
 func receiveDeal(v *kit.Request) (string, error) {
-	return v.Sign(wish.ReceiveDeal{Deal: v.PathValue("id"), Amount: v.Typed("due")})
+	return v.Sign(market.ReceiveDeal{Deal: v.PathValue("id"), Amount: v.Typed("due")})
 }
 
 // settleDeal agrees to the other party's amount, or proposes the typed one.
 func settleDeal(v *kit.Request) (string, error) {
-	cmd := wish.SettleDeal{Deal: v.PathValue("id"), Amount: v.Typed("due"), Note: v.Typed("note")}
+	cmd := market.SettleDeal{Deal: v.PathValue("id"), Amount: v.Typed("due"), Note: v.Typed("note")}
 	if cmd.Amount == "" {
 		if shared.NeedsHoursEcho(v) {
 			return kit.ShowAgain, nil
@@ -172,7 +172,7 @@ func reviewDeal(v *kit.Request) (string, error) {
 	if choice != "yes" && choice != "no" {
 		return "", reason.New("review/no-choice")
 	}
-	return v.Sign(wish.ReviewDeal{Deal: v.PathValue("id"), Recommends: choice == "yes", Text: v.Typed("text")})
+	return v.Sign(market.ReviewDeal{Deal: v.PathValue("id"), Recommends: choice == "yes", Text: v.Typed("text")})
 }
 
 // reviewsPerPage keeps a list of reviews within the size limit for pages.

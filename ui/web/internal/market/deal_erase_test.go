@@ -7,8 +7,9 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -17,22 +18,22 @@ import (
 func TestDealsTitleGoesWithItsListing(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
-	lift := ana.Does(wish.AddListing{Listing: webtest.ListingCalled("Lift to dialysis")}).String()
+	lift := ana.Does(market.AddListing{Listing: webtest.ListingCalled("Lift to dialysis")}).String()
 	nodetest.AwaitSame(ana, bo)
-	id := bo.Does(wish.RequestDeal{Listing: lift, Amount: "1 hour"})
+	id := bo.Does(market.RequestDeal{Listing: lift, Amount: "1 hour"})
 	nodetest.AwaitSame(ana, bo)
-	ana.Does(wish.EditListing{ID: lift, Listing: wish.Listing{Title: new("Lift to the dialysis unit")}})
+	ana.Does(market.EditListing{ID: lift, Listing: market.Listing{Title: new("Lift to the dialysis unit")}})
 	page := "/deals/" + id.String()
 	webtest.CheckPageTexts(t, a, page, "Lift to dialysis", "Lift to the dialysis unit")
 
-	ana.Does(wish.OpenProposal{Title: nodetest.Ask(ana, func(v *desk.View) string {
+	ana.Does(decide.OpenProposal{Title: nodetest.Ask(ana, func(v *view.View) string {
 		settle := proposal.NewEffect(proposal.EffectSettle, proposal.SettleBody{Deal: id, Unit: "hour", Amount: 1})
 		return api.NewPresenter(v, words.Speaker{Language: words.English}).AutomaticTitle([]proposal.Effect{settle})
 	})})
-	ana.Does(wish.Erase{ID: lift})
-	ana.Await("the erasure", func(v *desk.View) bool { return v.State.Erased.Len() == 1 })
+	ana.Does(market.Erase{ID: lift})
+	ana.Await("the erasure", func(v *view.View) bool { return v.State.Erased.Len() == 1 })
 	webtest.CheckPageTexts(t, a, page, "Erased listing", "!dialysis")
-	kinds := nodetest.Ask(ana, func(v *desk.View) (kinds []string) {
+	kinds := nodetest.Ask(ana, func(v *view.View) (kinds []string) {
 		for ref := range history.Ref(v.Coop.History().Len()) {
 			if r := v.Coop.Record(ref); bytes.Contains(r.Body, []byte("dialysis")) {
 				kinds = append(kinds, r.Kind)

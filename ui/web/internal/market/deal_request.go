@@ -8,8 +8,8 @@ import (
 	"coop/crdt/rules/deal"
 	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -43,13 +43,13 @@ type requestPage struct {
 func (p requestPage) Queues() bool { return p.Automatic && p.Stock.Count < p.Terms.Count }
 
 func showDealRequest(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	l, err := desk.FindListing(pr.State, r.PathValue("id"))
+	l, err := view.FindListing(pr.State, r.PathValue("id"))
 	if err != nil {
 		return out, err
 	}
-	p := requestPage{Units: desk.Units(pr.State), Unit: desk.UnitCalled(pr.State, l.Price.Unit)}
-	_, p.Priced = desk.ItemPrice(pr.State, l)
-	rate := desk.BookingRate(pr.State, l)
+	p := requestPage{Units: view.Units(pr.State), Unit: view.UnitCalled(pr.State, l.Price.Unit)}
+	_, p.Priced = market.ItemPrice(pr.State, l)
+	rate := market.BookingRate(pr.State, l)
 	p.Priced = p.Priced && rate.Known()
 	if p.Listing, p.Stock, err = listingWithStock(pr, l.ID.String()); err != nil {
 		return out, err
@@ -85,7 +85,7 @@ func (p *requestPage) loadReview(pr *api.Presenter, r *kit.Request) error {
 	}
 	d := p.Terms.Deal(pr.Me.ID)
 	unit, _ := pr.State.People.Unit(d.Unit)
-	needed := pr.StillNeeded(d)
+	needed := market.StillNeeded(pr.View, d)
 	p.Reviewing, p.Echo = true, shared.EchoHours(pr, cmd.Amount, d.Unit)
 	p.Total = api.Amount{Amount: ledger.FormatAmount(d.Amount, unit), Unit: d.Unit}
 	p.Levy = api.Amount{Amount: ledger.FormatAmount(needed-d.Amount, unit), Unit: d.Unit}
@@ -94,7 +94,7 @@ func (p *requestPage) loadReview(pr *api.Presenter, r *kit.Request) error {
 	}
 	stock, _ := pr.State.Deals.Stocks.Get(d.Listing)
 	p.Automatic = stock.Serves(d)
-	if short := pr.Shortfall(d.Account(), needed); short != nil {
+	if short := market.Shortfall(pr.View, d.Account(), needed); short != nil {
 		said := pr.Error(short)
 		p.Short, p.ShortHint = said.Text, said.Hint
 	}
@@ -117,12 +117,12 @@ func typedQuantity(v *kit.Request) (*int64, error) {
 }
 
 // requestCommand returns the request that the posted form describes.
-func requestCommand(v *kit.Request) (cmd wish.RequestDeal, err error) {
+func requestCommand(v *kit.Request) (cmd market.RequestDeal, err error) {
 	lastDay := v.Typed("until")
 	if lastDay == "" && v.Typed("until-time") != "" {
 		lastDay = v.Typed("from")
 	}
-	cmd = wish.RequestDeal{
+	cmd = market.RequestDeal{
 		Listing: v.PathValue("id"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), Loan: v.Typed("loan") != "",
 		From:  strings.TrimSpace(v.Typed("from") + " " + v.Typed("from-time")),
 		Until: strings.TrimSpace(lastDay + " " + v.Typed("until-time")), Note: v.Typed("note"),
@@ -164,7 +164,7 @@ func saveStock(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := wish.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode")}
+	cmd := market.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode")}
 	cmd.Loan = new(v.Typed("loan") != "")
 	if taken, ok := parse.Int[int64](v.Typed("taken")); ok {
 		cmd.Taken = &taken

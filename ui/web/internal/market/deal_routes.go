@@ -2,7 +2,8 @@ package market
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -37,13 +38,13 @@ var dealSubject = kit.Subject{
 			{Menu: kit.OffersMenu, Path: "/searches", Label: f.Say("Matches")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		deals := f.Say("Deals")
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskDeal:      {Tab: "/offers", Heading: deals, Action: f.Say("View deal")},
-			desk.TaskCloseNeed: {Tab: "/offers", Heading: deals, Action: f.Say("View deal")},
-			desk.TaskMediate:   {Tab: "/offers", Heading: deals, Action: f.Say("View deal")},
-			desk.TaskReview:    {Tab: "/offers", Heading: deals, Action: f.Say("Write a review")},
+		return map[view.TaskKind]kit.TaskStyle{
+			market.TaskDeal:      {Tab: "/offers", Heading: deals, Action: f.Say("View deal")},
+			market.TaskCloseNeed: {Tab: "/offers", Heading: deals, Action: f.Say("View deal")},
+			market.TaskMediate:   {Tab: "/offers", Heading: deals, Action: f.Say("View deal")},
+			market.TaskReview:    {Tab: "/offers", Heading: deals, Action: f.Say("Write a review")},
 		}
 	},
 }

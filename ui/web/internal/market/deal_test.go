@@ -10,8 +10,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -25,38 +26,38 @@ func newTraders(t *testing.T) traders {
 }
 
 // do executes a command and waits until both have its record.
-func (tr traders) do(h *nodetest.House, cmd wish.Command) string {
+func (tr traders) do(h *nodetest.House, cmd command.Command) string {
 	id := h.Does(cmd)
 	nodetest.AwaitSame(tr.ana, tr.bo)
 	return id.String()
 }
 
 func (tr traders) postListing(h *nodetest.House, kind, title, price string) string {
-	return tr.do(h, wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title, Price: &price}})
+	return tr.do(h, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title, Price: &price}})
 }
 
 // agreed returns an accepted deal on one of Ana's listings.
-func (tr traders) agreed(cmd wish.RequestDeal) string {
+func (tr traders) agreed(cmd market.RequestDeal) string {
 	id := tr.do(tr.bo, cmd)
-	tr.do(tr.ana, wish.AcceptDeal{Deal: id})
+	tr.do(tr.ana, market.AcceptDeal{Deal: id})
 	return id
 }
 
 // reviewed completes a deal on Ana's offer, and waits until both reviews are published.
 func (tr traders) reviewed(id string) {
-	tr.do(tr.bo, wish.ReceiveDeal{Deal: id})
-	tr.do(tr.bo, wish.ReviewDeal{Deal: id, Recommends: true, Text: "Clean and ready on time."})
-	tr.do(tr.ana, wish.ReviewDeal{Deal: id, Text: "Came back with an empty tank."})
+	tr.do(tr.bo, market.ReceiveDeal{Deal: id})
+	tr.do(tr.bo, market.ReviewDeal{Deal: id, Recommends: true, Text: "Clean and ready on time."})
+	tr.do(tr.ana, market.ReviewDeal{Deal: id, Text: "Came back with an empty tank."})
 	tr.awaitReviews(id)
 }
 
 func (tr traders) awaitReviews(id string) {
 	for _, h := range []*nodetest.House{tr.ana, tr.bo} {
-		h.Await("both reviews", func(seen *desk.View) bool {
-			x, _ := desk.FindDeal(seen.State, id)
-			return len(x.Reviews) == 2 && nodetest.Ask(h, func(v *desk.View) bool {
-				return v.ReviewOf(x, x.Reviews[0]).State == desk.ReviewPublished &&
-					v.ReviewOf(x, x.Reviews[1]).State == desk.ReviewPublished
+		h.Await("both reviews", func(seen *view.View) bool {
+			x, _ := view.FindDeal(seen.State, id)
+			return len(x.Reviews) == 2 && nodetest.Ask(h, func(v *view.View) bool {
+				return market.ReviewOf(v, x, x.Reviews[0]).State == market.ReviewPublished &&
+					market.ReviewOf(v, x, x.Reviews[1]).State == market.ReviewPublished
 			})
 		})
 	}
@@ -66,11 +67,11 @@ func dealPages(t *testing.T, ctx context.Context) {
 	tr := newTraders(t)
 	van := tr.postListing(tr.ana, "offer", "Delivery van", "4 euro")
 	tr.postListing(tr.bo, "need", "A van for moving house", "")
-	tr.reviewed(tr.agreed(wish.RequestDeal{Listing: van}))
-	tr.do(tr.ana, wish.SetStock{Listing: van, Mode: "bookable", Loan: new(true)})
+	tr.reviewed(tr.agreed(market.RequestDeal{Listing: van}))
+	tr.do(tr.ana, market.SetStock{Listing: van, Mode: "bookable", Loan: new(true)})
 	day := tr.ana.Now().AddDate(0, 0, 2)
-	booked := tr.agreed(wish.RequestDeal{Listing: van, From: day.Format(time.DateOnly), Note: "For the market"})
-	tr.do(tr.ana, wish.DeliverDeal{Deal: booked, Amount: "5.50"})
+	booked := tr.agreed(market.RequestDeal{Listing: van, From: day.Format(time.DateOnly), Note: "For the market"})
+	tr.do(tr.ana, market.DeliverDeal{Deal: booked, Amount: "5.50"})
 	if err := tr.bo.SaveSearch(ctx, "ladder", "offer"); err != nil {
 		t.Fatal(err)
 	}
@@ -102,15 +103,15 @@ func dealForms(t *testing.T, covered map[string]bool) {
 	send(b, loan, "receive")
 	send(a, loan, "return")
 	send(b, loan, "review", "recommends", "yes")
-	request := wish.RequestDeal{Listing: drill}
+	request := market.RequestDeal{Listing: drill}
 	send(a, "/deals/"+tr.do(tr.bo, request), "decline")
 	send(b, "/deals/"+tr.do(tr.bo, request), "cancel")
 	disputed := "/deals/" + tr.agreed(request)
 	send(b, disputed, "dispute")
 	send(b, disputed, "settle", "amount", "0.50")
 
-	help := tr.agreed(wish.RequestDeal{Listing: tr.postListing(tr.ana, "need", "Weeding", "gift")})
-	tr.do(tr.ana, wish.ReceiveDeal{Deal: help})
+	help := tr.agreed(market.RequestDeal{Listing: tr.postListing(tr.ana, "need", "Weeding", "gift")})
+	tr.do(tr.ana, market.ReceiveDeal{Deal: help})
 	send(a, "/deals/"+help, "close")
 }
 
@@ -121,15 +122,15 @@ func TestDealPagesGuardTheAmount(t *testing.T) {
 	lesson := tr.postListing(tr.ana, "offer", "Lesson <b>", "1 hour")
 	form := "/offers/" + lesson + "/request"
 	webtest.WantText(t, b.Post(form, "do", "look", "count", "2"), "Lesson <b>", "You will pay 2 h")
-	tr.do(tr.ana, wish.EditListing{ID: lesson, Listing: wish.Listing{Price: new("2 hour")}})
+	tr.do(tr.ana, market.EditListing{ID: lesson, Listing: market.Listing{Price: new("2 hour")}})
 	webtest.WantText(t, b.PostExpecting(form, http.StatusConflict, "do", "sign", "count", "2", "total", "2.00 hour"), "price has changed")
 
-	id := tr.agreed(wish.RequestDeal{Listing: lesson})
+	id := tr.agreed(market.RequestDeal{Listing: lesson})
 	page := "/deals/" + id
 	webtest.WantText(t, webtest.OpenAsMember(t, tr.bo, words.Languages()[1]).Get("/calendar"), "MoDiMiDoFrSaSo")
 	webtest.WantNoText(t, b.Get("/offers/"+lesson), "Pay for this offer")
 	webtest.WantText(t, a.Post(page, "do", "deliver", "amount", "1.30", "unit", "hour"), "“1.30” is read as 1 h 18 min")
-	tr.do(tr.ana, wish.DeliverDeal{Deal: id, Amount: "3"})
+	tr.do(tr.ana, market.DeliverDeal{Deal: id, Amount: "3"})
 	webtest.WantText(t, b.PostExpecting(page, http.StatusConflict, "do", "receive", "due", "2.00"), "Ana is asking for 3 h, not 2 h")
 
 	b.Post(page, "do", "dispute", "note", "Too long")
@@ -221,12 +222,12 @@ func TestStockFormKeepsSalesMadeWhileItWasOpen(t *testing.T) {
 	t.Parallel()
 	tr := newTraders(t)
 	jam := tr.postListing(tr.ana, "offer", "Jam", "1 euro")
-	tr.do(tr.ana, wish.SetStock{Listing: jam, Count: new(int64(10)), Mode: "first-come"})
+	tr.do(tr.ana, market.SetStock{Listing: jam, Count: new(int64(10)), Mode: "first-come"})
 	a, form := webtest.OpenAsMember(t, tr.ana), "/offers/"+jam+"/stock"
-	tr.do(tr.bo, wish.RequestDeal{Listing: jam, Count: new(int64(1))})
+	tr.do(tr.bo, market.RequestDeal{Listing: jam, Count: new(int64(1))})
 	taken := webtest.HiddenValue(a.Get(form), "taken")
-	tr.do(tr.bo, wish.RequestDeal{Listing: jam, Count: new(int64(3))})
-	tr.do(tr.ana, wish.SetStock{Listing: jam, Count: new(int64(2))}) // a lower count is no sale
+	tr.do(tr.bo, market.RequestDeal{Listing: jam, Count: new(int64(3))})
+	tr.do(tr.ana, market.SetStock{Listing: jam, Count: new(int64(2))}) // a lower count is no sale
 	a.Post(form, "mode", "first-come", "taken", taken, "count", "15")
 	for _, stock := range tr.ana.See().State.Deals.Stocks.All() {
 		if stock.Count != 12 {

@@ -9,8 +9,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -106,10 +107,10 @@ type listingForm struct {
 func showNewListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := listingForm{
 		New: true, Photos: shared.PhotosForForm(pr, r, nil), Examples: priceExamples(r.Translator,
-			desk.Units(pr.State)),
+			view.Units(pr.State)),
 	}
 	for _, m := range pr.HelpedWithoutDevice() {
-		d.Helped = append(d.Helped, api.Who{ID: m.ID, Name: desk.NameOf(pr.State, m.ID)})
+		d.Helped = append(d.Helped, api.Who{ID: m.ID, Name: view.NameOf(pr.State, m.ID)})
 	}
 	return kit.Page{Template: "offer-edit", Title: "Post an offer or request", Data: d}, nil
 }
@@ -118,7 +119,7 @@ func showEditListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := listingForm{
 		Listing: l, Photos: shared.PhotosForForm(pr, r, l.Photos),
-		Examples: priceExamples(r.Translator, desk.Units(pr.State)),
+		Examples: priceExamples(r.Translator, view.Units(pr.State)),
 	}
 	if l.Expires != nil {
 		d.Expires = l.Expires.Local().Format(time.DateOnly)
@@ -141,7 +142,7 @@ func showEditListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // parseListingForm returns the listing that the submitted form describes.
-func parseListingForm(v *kit.Request) (l wish.Listing, err error) {
+func parseListingForm(v *kit.Request) (l market.Listing, err error) {
 	price := shared.StoredPrice(v.Server.WithLatestNouns(v.Translator), v.Typed("price"))
 	field := func(name string) *string { return new(v.Typed(name)) }
 	ends := int64(0)
@@ -152,7 +153,7 @@ func parseListingForm(v *kit.Request) (l wish.Listing, err error) {
 		}
 		ends = listing.EndOfDay(last).UnixMilli()
 	}
-	return wish.Listing{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
+	return market.Listing{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
 		Category: field("category"), Quantity: field("quantity"), Place: field("place"), Expires: &ends,
 		Photos: shared.PhotosToKeep(v)}, nil
 }
@@ -170,7 +171,7 @@ func addListing(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/offers/", wish.AddListing{Listing: l, For: v.Typed("who"), Shared: changedSharing(v)})
+	return v.SignAndOpen("/offers/", market.AddListing{Listing: l, For: v.Typed("who"), Shared: changedSharing(v)})
 }
 
 func saveListing(v *kit.Request) (string, error) {
@@ -182,13 +183,13 @@ func saveListing(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := wish.EditListing{ID: v.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(v)}
+	cmd := market.EditListing{ID: v.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(v)}
 	next, err := signListingChange(v, cmd)
 	return next, kit.IgnoreUnchanged(err)
 }
 
 // signListingChange signs a change to the page's listing, and leads to it, or to its copy if the user took it over.
-func signListingChange(v *kit.Request, cmd wish.Command) (string, error) {
+func signListingChange(v *kit.Request, cmd command.Command) (string, error) {
 	id := v.PathValue("id")
 	made, err := v.Do(cmd)
 	if err == nil {
@@ -207,7 +208,7 @@ const renewalPeriod = 30 * 24 * time.Hour
 
 func renewListing(v *kit.Request) (string, error) {
 	ends := v.Server.Now().Add(renewalPeriod).UnixMilli()
-	return signListingChange(v, wish.EditListing{ID: v.PathValue("id"), Listing: wish.Listing{Expires: &ends}})
+	return signListingChange(v, market.EditListing{ID: v.PathValue("id"), Listing: market.Listing{Expires: &ends}})
 }
 
 // listingHelpers has the template helpers for listings and price lists.

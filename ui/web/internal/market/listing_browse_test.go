@@ -9,8 +9,8 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
+	"coop/node/service/market"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -68,7 +68,7 @@ func TestPriceExamplesAreAccepted(t *testing.T) {
 func TestOnlyAuthorsSeeErase(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bread, _ := ana.Offers("Bread")
-	ana.Does(wish.Comment{About: bread.String(), Text: "It is rye."})
+	ana.Does(market.Comment{About: bread.String(), Text: "It is rye."})
 	nodetest.AwaitSame(ana, others[0])
 	if n := strings.Count(webtest.OpenAsMember(t, ana).Get("/offers/"+bread.String()), "Erase…"); n != 2 {
 		t.Errorf("the author sees %d links to erase, want 2", n)

@@ -10,8 +10,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/node/start"
-	"coop/node/wish"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -22,7 +23,7 @@ func importPriceList(h *nodetest.House, n int) {
 		file += fmt.Sprintf("Product %03d,%d.5,%s,%s\n", i, n-i, []string{"Fruit", "Grain", "Dairy"}[i%3],
 			[]string{"Hill Farm", "Old Mill"}[i%2])
 	}
-	h.Does(wish.Import{File: []byte(file), Unit: "euro"})
+	h.Does(market.Import{File: []byte(file), Unit: "euro"})
 }
 
 // TestListingsWorkInBrowser checks the listings and the ballot in a real browser.
@@ -46,7 +47,7 @@ func helperIsPaid(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	post := func(kind string) string {
-		return ana.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &kind, Price: new("2 euro")}}).String()
+		return ana.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: &kind, Price: new("2 euro")}}).String()
 	}
 	need, offer := post("need"), post("offer")
 	nodetest.AwaitSame(ana, bo)
@@ -83,7 +84,7 @@ func priceNeedsNoUnit(t *testing.T, ctx context.Context) {
 
 func priceListDoesNotBuryOffers(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	others[0].Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Bread"), Price: new("2 euro"),
+	others[0].Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Bread"), Price: new("2 euro"),
 		Text: new("# Rye\n\n**Fresh** on _Fridays_")}})
 	nodetest.AwaitSame(ana, others[0])
 	importPriceList(ana, 122)
@@ -107,7 +108,7 @@ func ballotIsOnFirstScreen(t *testing.T, ctx context.Context) {
 	a := webtest.SignIn(t, ctx, ana)
 	webtest.Run(t, ctx, chromedp.EmulateViewport(375, 740))
 	for _, text := range []string{"One bike makes the trip four times.", strings.Repeat("A long explanation.\n\n", 50)} {
-		at := ana.Does(wish.OpenProposal{Title: "A second cargo bike for the Thursday round", Text: text,
+		at := ana.Does(decide.OpenProposal{Title: "A second cargo bike for the Thursday round", Text: text,
 			Effects: []string{"budget:Bo,480 euro,a used cargo bike"}})
 		nodetest.AwaitSame(append(others, ana)...)
 		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+"/decisions/"+at.String()))

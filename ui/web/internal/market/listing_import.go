@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -19,8 +19,8 @@ type importPage struct {
 }
 
 // Changes returns the changes that the preview lists, large ones first.
-func (p importPage) Changes() []wish.ImportChange {
-	all := wish.LargeChangesFirst(p.Plan.Changes)
+func (p importPage) Changes() []market.ImportChange {
+	all := market.LargeChangesFirst(p.Plan.Changes)
 	return all[:min(len(all), api.PageMost)]
 }
 
@@ -45,9 +45,9 @@ func showImport(_ *api.Presenter, v *kit.Request) (kit.Page, error) {
 }
 
 // importOf returns the command that imports an uploaded price list with the posted choices.
-func importOf(v *kit.Request, u shared.PriceListUpload) wish.Import {
+func importOf(v *kit.Request, u shared.PriceListUpload) market.Import {
 	o := u.Options
-	return wish.Import{
+	return market.Import{
 		File: u.File, Unit: o.Unit, Decimals: o.Decimals, List: o.List, Encoding: o.Encoding, Sheet: o.Sheet,
 		HeaderRow: o.HeaderRow, Roles: o.Roles,
 		CloseGone: v.Typed("close") != "", TrustCodes: v.Typed("trust") != "",

@@ -2,8 +2,8 @@ package market
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -15,7 +15,7 @@ var listingSubject = kit.Subject{
 		{Path: "/offers", Show: browseListings},
 		{Path: "/offers/new", Show: showNewListing, Actions: kit.Actions{"": addListing}},
 		{Path: "/offers/{id}", Show: showListing, Actions: shared.WithComments(kit.Actions{
-			"close": kit.SignForm[wish.CloseListing]("id"), "reopen": kit.SignForm[wish.ReopenListing]("id"),
+			"close": kit.SignForm[market.CloseListing]("id"), "reopen": kit.SignForm[market.ReopenListing]("id"),
 			"renew": renewListing, "publish": shared.PublishListings, "unpublish": shared.PublishListings,
 		})},
 		{Path: "/offers/{id}/edit", Show: showEditListing, Actions: kit.Actions{"": saveListing}},
@@ -24,7 +24,7 @@ var listingSubject = kit.Subject{
 			Path: "/offers/{id}/history/{edit}", Show: shared.ShowVersion,
 			Actions: kit.Actions{"": shared.RestoreVersion},
 		},
-		{Path: "/erase/{id}", Show: showErasure, Actions: kit.Actions{"": kit.SignForm[wish.Erase]("id")}},
+		{Path: "/erase/{id}", Show: showErasure, Actions: kit.Actions{"": kit.SignForm[market.Erase]("id")}},
 	},
 	Tab:       kit.OffersMenu,
 	OtherTabs: map[string]string{"/erase": kit.NoTab},
@@ -38,9 +38,9 @@ var listingSubject = kit.Subject{
 		"field/wrong": {kit.NamedField, "new", "reply", "comment"}, "hide": {"why"}, "listing/ended": {"expires"},
 		"photo": {"photo"}, "price": {"price"}, "request/day": {"expires", "from"}, "request/number": {kit.NamedField},
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskSettle: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			market.TaskSettle: {
 				Tab: kit.OffersMenu, Heading: f.Say("Edit conflicts"), ID: "to-settle", MorePath: "/offers?which=mine",
 			},
 		}

@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -45,7 +46,7 @@ func TestMisspelledSearchFindsTheClosestWord(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Chiara")
 	a := webtest.OpenAsMember(t, ana)
 	a.Post("/offers/new", "kind", "offer", "title", "Stone-oven Bread")
-	others[0].Does(wish.OpenProposal{Title: "A bicycle for the depot"})
+	others[0].Does(decide.OpenProposal{Title: "A bicycle for the depot"})
 	nodetest.AwaitSame(ana, others[0])
 	webtest.WantText(t, a.Get("/offers?q=bred"), "No exact matches. Showing results for “Bread”.", "Stone-oven Bread")
 	webtest.WantNoText(t, a.Get("/offers?q=stone"), "No exact")
@@ -84,7 +85,7 @@ func TestStaleListingFormUndoesNoEdit(t *testing.T) {
 	nodetest.AwaitSame(ana, phone)
 	street.Part(phone)
 	for price, h := range map[string]*nodetest.House{"6 euro": ana, "7 euro": phone} {
-		h.Does(wish.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: wish.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: market.Listing{Price: &price}})
 	}
 	street.Meet(ana, phone)
 	nodetest.AwaitSame(ana, phone)
@@ -109,7 +110,7 @@ func listingForms(t *testing.T, covered map[string]bool) {
 	a.Send(jam, "reopen")
 	a.Send(jam, "close") // not a repeat, because it was reopened in between
 	a.Send(strings.Replace(jam, "/offers/", "/erase/", 1), "")
-	bread := "/offers/" + a.ByBo(wish.AddListing{Listing: webtest.ListingCalled("Bread")})
+	bread := "/offers/" + a.ByBo(market.AddListing{Listing: webtest.ListingCalled("Bread")})
 	a.Send(bread, "hide", "why", "Spam")
 	a.Send(bread, "show", "why", "A mistake")
 }

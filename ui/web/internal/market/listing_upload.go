@@ -3,8 +3,8 @@ package market
 import (
 	"cmp"
 
-	"coop/node/desk"
 	"coop/node/format/pricelist"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -15,7 +15,7 @@ func priceList(v *kit.Request) (u shared.PriceListUpload, err error) {
 	if u.File, _, err = shared.CarryTable(v); err != nil {
 		return u, err
 	}
-	if err := v.ReadView(func(pr *api.Presenter) error { u.Units = desk.Units(pr.State); return nil }); err != nil {
+	if err := v.ReadView(func(pr *api.Presenter) error { u.Units = view.Units(pr.State); return nil }); err != nil {
 		return u, err
 	}
 	o := pricelist.Options{

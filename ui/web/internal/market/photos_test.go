@@ -14,7 +14,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -89,7 +89,7 @@ func TestPhotosAreAddedReorderedAndRemoved(t *testing.T) {
 
 func awaitPhoto(p *webtest.User, name string) {
 	p.TB.Helper()
-	p.Await("the photo "+name, func(*desk.View) bool {
+	p.Await("the photo "+name, func(*view.View) bool {
 		resp, err := p.Client.Get(p.BaseURL + "/photos/" + name)
 		if err != nil {
 			return false
@@ -130,7 +130,7 @@ func TestMissingPhotoGetsAPlaceholder(t *testing.T) {
 	ana.Close()
 	others[1].Reopen()
 	street.Meet(others...)
-	others[0].Await("the offer", func(v *desk.View) bool { return v.State.Listings.Has(id) })
+	others[0].Await("the offer", func(v *view.View) bool { return v.State.Listings.Has(id) })
 	for _, at := range []string{"/offers", "/offers/" + id.String()} {
 		page := b.Get(at)
 		webtest.WantText(t, page, "This photo will appear when Ana is online.")

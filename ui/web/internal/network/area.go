@@ -4,8 +4,9 @@ package network
 import (
 	"embed"
 
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/networks"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -37,7 +38,7 @@ var subject = kit.Subject{
 			"look": reviewAddress, "change": kit.Redisplay, "sign": payAddress,
 		}},
 		{Path: "/shared/{id}", Show: showListing, Actions: kit.Actions{
-			"ask": askAboutListing, "hide": kit.SignForm[wish.Hide]("id"),
+			"ask": askAboutListing, "hide": kit.SignForm[market.Hide]("id"),
 		}},
 		{Path: "/order-file", Show: showOrderFile, Actions: kit.Actions{"": importOrderFile}},
 	},
@@ -61,8 +62,8 @@ var subject = kit.Subject{
 		}
 		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: "/network", Label: f.Say("Other co-ops")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskNetwork: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{networks.TaskNetwork: {
 			Tab: kit.MoneyMenu, Heading: f.Say("Other co-ops"), Action: f.Say("View"), Path: pathOfTask,
 			FoldFrom: 8, // they are seldom alike
 		}}

@@ -11,7 +11,10 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/networks"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/network"
 	"coop/ui/web/internal/webtest"
@@ -38,7 +41,7 @@ func newValley(t *testing.T) valley {
 	l := webtest.ListingCalled("Guitar lesson")
 	l.Text, l.Price, l.Expires = new("For beginners"), new("1.5 hour"), new(time.Now().AddDate(0, 1, 0).UnixMilli())
 	l.Tags = new(outside.Copy{Address: teacherAt}.Draft().Tags)
-	id := ana.Does(wish.AddListing{Listing: l})
+	id := ana.Does(market.AddListing{Listing: l})
 	nodetest.AwaitSame(ana, others[0])
 	return valley{ana, others[0], id.String()}
 }
@@ -47,8 +50,8 @@ func TestPages(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryPage(t, network.Area, webtest.PageGroups{"network": func(t *testing.T, ctx context.Context) {
 		v := newValley(t)
-		v.bo.Does(wish.AskNetwork{Listing: v.lesson, Text: "Do you teach children? Call 555 0100."})
-		v.bo.Does(wish.Pay{Who: teacher, Amount: "1.5"})
+		v.bo.Does(networks.AskNetwork{Listing: v.lesson, Text: "Do you teach children? Call 555 0100."})
+		v.bo.Does(payments.Pay{Who: teacher, Amount: "1.5"})
 		nodetest.AwaitSame(v.ana, v.bo)
 		a := webtest.OpenAsMember(t, v.ana)
 		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
@@ -76,7 +79,7 @@ func TestEveryFormSignsOnce(t *testing.T) {
 		a.Send("/shared/"+v.lesson, "hide", "why", "Spam")
 		a.Send("/network/pay", "sign", "to", teacher, "amount", "1.5")
 		nodetest.AwaitSame(v.ana, v.bo)
-		v.bo.Does(wish.Pay{Who: teacher, Amount: "1"})
+		v.bo.Does(payments.Pay{Who: teacher, Amount: "1"})
 		nodetest.Decide([]string{"network:,0 hour,Ana"}, v.bo, v.ana)
 		v.ana.Sleep(outside.LateAfter)
 		a.Send("/network", "arrived")
@@ -105,7 +108,7 @@ func TestMemberPaysForASharedOffer(t *testing.T) {
 	webtest.WantText(t, bo.Post("/network/pay", "do", "look", "to", teacher, "amount", "1"), "You recently sent")
 
 	nodetest.Decide([]string{"bylaw:privacy=trades"}, v.ana, v.bo)
-	hidden := v.ana.Does(wish.Pay{Who: teacher, Amount: "3"})
+	hidden := v.ana.Does(payments.Pay{Who: teacher, Amount: "3"})
 	nodetest.AwaitSame(v.ana, v.bo)
 	webtest.WantOnPage(t, bo, "/payments/"+hidden.String(), "Hidden for privacy")
 	webtest.WantNoText(t, bo.Get("/network"), hidden.Short())
@@ -157,13 +160,13 @@ func TestSharingIsOfferedOnlyInANetwork(t *testing.T) {
 
 func TestHelperFollowsASlipToAnotherCoop(t *testing.T) {
 	v := newValley(t)
-	admission := v.ana.Does(wish.ProposeWithoutDevice{Names: []string{"Pia"}, Helpers: []string{"Ana"}})
+	admission := v.ana.Does(people.ProposeWithoutDevice{Names: []string{"Pia"}, Helpers: []string{"Ana"}})
 	v.ana.Votes(admission, "yes")
 	nodetest.AwaitSame(v.ana, v.bo)
 	v.bo.Votes(admission, "yes")
 	nodetest.AwaitSame(v.ana, v.bo)
-	slip := wish.Slip{Day: time.Now().Format(time.DateOnly), From: "Pia", To: "Híll/7KQ2M", Amount: "3"}
-	id, ana := v.ana.Does(wish.EnterSlips{Slips: []wish.Slip{slip}}), webtest.OpenAsMember(t, v.ana)
+	slip := payments.Slip{Day: time.Now().Format(time.DateOnly), From: "Pia", To: "Híll/7KQ2M", Amount: "3"}
+	id, ana := v.ana.Does(payments.EnterSlips{Slips: []payments.Slip{slip}}), webtest.OpenAsMember(t, v.ana)
 	webtest.WantOnPage(t, ana, "/slips", "On its way to "+teacher)
 	webtest.WantNoText(t, ana.Get("/payments/"+id.String()), "Propose a correction")
 	v.ana.Does(webtest.SignedAsIs{Kind: rules.KindFinish, Body: rules.FinishBody{Payment: id, Refusal: rules.NoAddress}})

@@ -10,10 +10,11 @@ import (
 	"coop/crdt/rules/network"
 	"coop/crdt/rules/proposal"
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
+	"coop/node/service/decide"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -92,7 +93,7 @@ func readHub(visit *kit.Request, link network.Link) (h hubStatus) {
 	}
 	h.Name = h.node.Knocks()
 	hasLeft := false
-	err = h.node.Read(visit.Context(), func(v *desk.View) {
+	err = h.node.Read(visit.Context(), func(v *view.View) {
 		hasLeft = v.Known && v.Me.ID == record.ID{}
 		h.fill(api.NewPresenter(v, visit.Speaker()))
 	})
@@ -131,7 +132,7 @@ func (h *hubStatus) fill(hub *api.Presenter) {
 		}
 	}
 	for _, p := range hub.OpenProposals() {
-		if len(p.Effects) == 1 && p.Effects[0].Kind == proposal.EffectMembers && hub.AwaitsVote(*p) {
+		if len(p.Effects) == 1 && p.Effects[0].Kind == proposal.EffectMembers && decide.AwaitsVote(hub.View, *p) {
 			var names []string
 			for _, who := range hub.People(p.Effects[0].Members) {
 				names = append(names, who.Name)
@@ -159,7 +160,7 @@ func clientOf(v *kit.Request, hub *node.Node) *api.Client {
 }
 
 // signInHub is like [kit.Request.Do] for a command in the network.
-func signInHub(v *kit.Request, h hubStatus, cmd wish.Command) (api.CommandResult, error) {
+func signInHub(v *kit.Request, h hubStatus, cmd command.Command) (api.CommandResult, error) {
 	made, err := clientOf(v, h.node).Do(context.WithoutCancel(v.IdempotentContext()), cmd)
 	v.Signed = v.Signed || err == nil
 	return made, err

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/rules/listing"
-	"coop/node/wish"
+	"coop/node/service/networks"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -40,6 +40,6 @@ func showListing(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 }
 
 func askAboutListing(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.AskNetwork{Listing: v.PathValue("id"), Text: v.Typed("text")},
+	return v.SignAndConfirm(networks.AskNetwork{Listing: v.PathValue("id"), Text: v.Typed("text")},
 		v.Say("Your delegates will pass your question on."), v.URL.Path)
 }

@@ -6,27 +6,27 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/market"
+	"coop/node/service/networks"
 )
 
 func TestListingsBeyondTheNetworksLimitAreAnnounced(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	nodetest.Decide([]string{"network:Ring/" + record.ID{1}.String() + ",20 hour,Ana"}, ana)
-	shared := func(n int) wish.Listing {
-		return wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Lesson ", n)), Tags: &[]string{outside.SharedTag}}
+	shared := func(n int) market.Listing {
+		return market.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Lesson ", n)), Tags: &[]string{outside.SharedTag}}
 	}
-	var all wish.BringListings
+	var all market.BringListings
 	for n := range outside.MaxShared {
 		all.Listings = append(all.Listings, shared(n))
 	}
 	ana.Does(all)
-	if got := nodetest.Ask(ana, (*desk.View).NetworkWarnings); len(got) != 0 {
+	if got := nodetest.Ask(ana, networks.NetworkWarnings); len(got) != 0 {
 		t.Errorf("at the limit, Ana is told %v", got)
 	}
-	ana.Does(wish.AddListing{Listing: shared(outside.MaxShared)})
-	if got := nodetest.Ask(ana, (*desk.View).NetworkWarnings); len(got) != 1 || got[0].Code != "task/network-unshared" {
+	ana.Does(market.AddListing{Listing: shared(outside.MaxShared)})
+	if got := nodetest.Ask(ana, networks.NetworkWarnings); len(got) != 1 || got[0].Code != "task/network-unshared" {
 		t.Errorf("beyond the limit, Ana is told %v", got)
 	}
 }

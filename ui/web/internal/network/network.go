@@ -8,7 +8,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/network"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/networks"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -31,7 +31,7 @@ func showNetwork(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	a, err := api.NetworkRoute.Answer(pr, api.WhoRequest{})
 	d := networkPage{NetworkResponse: a, MayPay: !a.Closed && !pr.State.Network.Homes.Has(pr.Me.ID)}
-	d.Oversees = pr.OverseesNetwork()
+	d.Oversees = networks.OverseesNetwork(pr.View)
 	link, _ := pr.State.Network.Link()
 	if d.Oversees {
 		d.fillDuties(pr, r, link)
@@ -76,11 +76,11 @@ func redirectToNetwork(*api.Presenter, *kit.Request) (kit.Page, error) {
 }
 
 func passOn(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.PassOnQuestion{ID: v.Typed("id")}, v.Say("Question passed on."), "/network")
+	return v.SignAndConfirm(networks.PassOnQuestion{ID: v.Typed("id")}, v.Say("Question passed on."), "/network")
 }
 
 func answerNetworkRequest(v *kit.Request) (string, error) {
-	made, err := v.Do(wish.AnswerNetworkRequest{Request: v.Typed("id"), Decline: v.Typed("do") == "decline"})
+	made, err := v.Do(networks.AnswerNetworkRequest{Request: v.Typed("id"), Decline: v.Typed("do") == "decline"})
 	if refused := made.NotCredited(); refused != nil {
 		v.SetConfirmation("<b>" + kit.Isolated(v.Sentence(refused.Text)) + "</b>")
 	}
@@ -88,5 +88,5 @@ func answerNetworkRequest(v *kit.Request) (string, error) {
 }
 
 func finishPayment(v *kit.Request) (string, error) {
-	return v.Sign(wish.FinishNetworkPayment{Payment: v.Typed("id"), Return: v.Typed("do") == "return"})
+	return v.Sign(networks.FinishNetworkPayment{Payment: v.Typed("id"), Return: v.Typed("do") == "return"})
 }

@@ -4,7 +4,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/sale"
 	"coop/node/format/sheet"
-	"coop/node/wish"
+	"coop/node/service/sales"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -21,7 +21,7 @@ func importOrderFile(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := wish.ImportSale{File: file, Amount: v.Typed("total"), Encoding: v.Typed("encoding")}
+	cmd := sales.ImportSale{File: file, Amount: v.Typed("total"), Encoding: v.Typed("encoding")}
 	path, err := v.SignAndOpen("/sales/", cmd)
 	if shared.AsksEncoding(v, err) {
 		v.PostForm.Set("packed", kit.PackFile(file))

@@ -8,7 +8,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
 	"coop/ui/api"
 	"coop/ui/storefront"
 	"coop/ui/web/internal/webtest"
@@ -28,7 +29,7 @@ func query[Q, A any](t *testing.T, h *nodetest.House, r api.Route[Q, A], q Q) A 
 func orderFileForm(t *testing.T, covered map[string]bool) {
 	bakery := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	nodetest.Decide([]string{"storefront:shelf=yes"}, bakery)
-	bakery.Does(wish.StockShelf{Items: []wish.ShelfItem{
+	bakery.Does(orders.StockShelf{Items: []orders.ShelfItem{
 		{Code: "b", Name: "=Bread, rye", Price: "4.50", Add: "50"}, {Name: "Flour", Weighed: true, Price: "2", Add: "9"},
 	}})
 	nodetest.AwaitSame(bakery)
@@ -36,14 +37,14 @@ func orderFileForm(t *testing.T, covered map[string]bool) {
 	storefront.New(site, nil).ServeHTTP(list, httptest.NewRequest(http.MethodGet, "/price-list.csv", nil))
 
 	buyer := nodetest.Found(t, nodetest.NewStreet(), "Bo", "hour", "euro")
-	buyer.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{File: list.Body.Bytes(), Supplier: "Bakery"}, Title: "Week"})
+	buyer.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{File: list.Body.Bytes(), Supplier: "Bakery"}, Title: "Week"})
 	id := webtest.LatestOrder(buyer).ID.String()
-	buyer.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{
+	buyer.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{
 		{Code: site.Products[0].Key, Count: "3"}, {Code: site.Products[1].Key, Count: "1.5"},
 	}})
 	file := query(t, buyer, api.OrderFileRoute, api.OrderFileRequest{ID: id, DecimalComma: true}).File
-	bakery.Refuses(wish.ImportSale{File: list.Body.Bytes()}, "sale/not-an-order")
-	bakery.Refuses(wish.ImportSale{File: bytes.Replace(file, []byte("4,50"), []byte("4,00"), 1)}, "import/row", "file-price")
+	bakery.Refuses(sales.ImportSale{File: list.Body.Bytes()}, "sale/not-an-order")
+	bakery.Refuses(sales.ImportSale{File: bytes.Replace(file, []byte("4,50"), []byte("4,00"), 1)}, "import/row", "file-price")
 
 	ana := webtest.OpenAsMember(t, bakery)
 	var body bytes.Buffer
@@ -55,6 +56,6 @@ func orderFileForm(t *testing.T, covered map[string]bool) {
 	resp, err := ana.Client.Post(ana.BaseURL+"/order-file", form.FormDataContentType(), &body)
 	webtest.WantText(t, ana.Read(resp, err, http.StatusOK), "=Bread, rye", "€16.50")
 	workbook := query(t, buyer, api.OrderFileRoute, api.OrderFileRequest{ID: id, Format: "xlsx"}).File
-	bakery.Refuses(wish.ImportSale{File: workbook}, "sale/twice")
+	bakery.Refuses(sales.ImportSale{File: workbook}, "sale/twice")
 	covered["importOrderFile"] = true
 }

@@ -6,8 +6,9 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/parse"
+	"coop/node/command"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -58,8 +59,8 @@ func (d *payPage) loadReview(pr *api.Presenter) error {
 }
 
 // addressedPayment returns the payment that the form describes. A member's name is no address.
-func addressedPayment(v *kit.Request) (wish.Command, error) {
-	cmd := wish.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Note: v.Typed("note"), Day: v.Typed("day")}
+func addressedPayment(v *kit.Request) (command.Command, error) {
+	cmd := payments.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Note: v.Typed("note"), Day: v.Typed("day")}
 	return cmd, v.ReadView(func(pr *api.Presenter) error {
 		_, err := outside.Peers(&pr.State.Acts).Parse(v.Typed("to"))
 		return err

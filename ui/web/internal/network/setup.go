@@ -11,10 +11,12 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/node"
-	"coop/node/desk"
 	"coop/node/outside"
+	"coop/node/service/decide"
+	"coop/node/service/networks"
+	"coop/node/service/people"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -85,7 +87,7 @@ func newSetupPage(pr *api.Presenter, r *kit.Request) setupPage {
 }
 
 func mayEnter(pr *api.Presenter) bool {
-	return pr.State.People.IsOfficer(pr.Me) || pr.OverseesNetwork()
+	return pr.State.People.IsOfficer(pr.Me) || networks.OverseesNetwork(pr.View)
 }
 
 func openTermsVote(pr *api.Presenter) *record.ID {
@@ -235,12 +237,12 @@ func admitCoop(visit *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	made, err := signInHub(visit, hub, wish.Admit{Who: visit.Typed("id"), Sure: visit.Typed("sure") != ""})
+	made, err := signInHub(visit, hub, people.Admit{Who: visit.Typed("id"), Sure: visit.Typed("sure") != ""})
 	if err != nil || made.Admitted == nil {
 		return "", err
 	}
-	var cmd wish.OpenProposal
-	unread := hub.node.Read(visit.Context(), func(v *desk.View) {
+	var cmd decide.OpenProposal
+	unread := hub.node.Read(visit.Context(), func(v *view.View) {
 		cmd, err = api.NewPresenter(v, visit.Speaker()).MembersProposal([]string{made.Admitted.ID.String()})
 	})
 	if err := cmp.Or(unread, err); err != nil {
@@ -248,7 +250,7 @@ func admitCoop(visit *kit.Request) (string, error) {
 	}
 	visit.PostForm.Del(kit.TokenField) // the node accepts it for one command only
 	if made, err = signInHub(visit, hub, cmd); err == nil {
-		_, err = signInHub(visit, hub, wish.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)})
+		_, err = signInHub(visit, hub, decide.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)})
 	}
 	return "", err
 }
@@ -267,7 +269,7 @@ func voteOnAdmission(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	_, err = signInHub(v, hub, wish.Vote{Proposal: v.Typed("id"), Option: strings.TrimPrefix(v.Typed("do"), "vote-")})
+	_, err = signInHub(v, hub, decide.Vote{Proposal: v.Typed("id"), Option: strings.TrimPrefix(v.Typed("do"), "vote-")})
 	if err == nil {
 		v.SetConfirmation(v.Say("Your co-op’s vote was cast."))
 	}

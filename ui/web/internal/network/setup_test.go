@@ -11,9 +11,9 @@ import (
 	rules "coop/crdt/rules/network"
 	"coop/internal/lab/nodetest"
 	"coop/node"
-	"coop/node/desk"
+	"coop/node/service/payments"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web"
 	"coop/ui/web/internal/webtest"
@@ -80,7 +80,7 @@ func (o officer) invites(other officer) {
 	code := regexp.MustCompile(`name="code" value="(\w+)"`).FindStringSubmatch(o.send(setup, "invite"))
 	other.send(setup, "join", "code", code[1])
 	o.machine.street.Meet(o.machine.hub, other.machine.hub)
-	o.machine.hub.Await("asked", func(v *desk.View) bool { return len(v.PendingJoins()) == 1 })
+	o.machine.hub.Await("asked", func(v *view.View) bool { return len(v.PendingJoins()) == 1 })
 }
 
 func (o officer) awaitJoined(others ...officer) {
@@ -185,7 +185,7 @@ func TestApproverIsToldThatARequestRestsOnTheDelegatesWord(t *testing.T) {
 
 func TestReceiptNamesThePayeesAddress(t *testing.T) {
 	v := newValley(t)
-	id := v.bo.Does(wish.Pay{Who: teacher, Amount: "1"})
+	id := v.bo.Does(payments.Pay{Who: teacher, Amount: "1"})
 	if got := query(t, v.bo, api.PaymentRoute, api.IDRequest{ID: id.String()}).Address; got != teacher {
 		t.Errorf("the payee is %q", got)
 	}

@@ -12,9 +12,12 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/network"
 	"coop/crdt/rules/proposal"
-	"coop/node/desk"
+	"coop/node/command"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/service/networks"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -56,7 +59,7 @@ func newTermsForm(pr *api.Presenter, unit, networkUnit string, delegates []recor
 	}
 	f.People = pr.People(fit)
 	slices.SortFunc(f.People, func(a, b api.Who) int {
-		return cmp.Compare(desk.PlainName(a.Name), desk.PlainName(b.Name))
+		return cmp.Compare(view.PlainName(a.Name), view.PlainName(b.Name))
 	})
 	for i := range min(len(delegates)+1, maxDelegateFields) {
 		f.Seats = append(f.Seats, delegateField{Name: delegateFieldName(i), Number: i + 1})
@@ -69,7 +72,7 @@ func newTermsForm(pr *api.Presenter, unit, networkUnit string, delegates []recor
 
 // firstTerms suggests the network's own limit, and the user as a delegate.
 func firstTerms(pr *api.Presenter, hub hubStatus) termsForm {
-	unit := cmp.Or(desk.MatchingUnit(pr.State, hub.Unit), pr.State.People.Units[0].Code)
+	unit := cmp.Or(networks.MatchingUnit(pr.State, hub.Unit), pr.State.People.Units[0].Code)
 	f := newTermsForm(pr, unit, hub.Unit, []record.ID{pr.Me.ID})
 	f.Code = hub.code()
 	if hub.UsualLimit > 0 {
@@ -105,7 +108,7 @@ func showTerms(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	unit := link.Terms.Unit
 	networkUnit := outside.UnagreedUnit(&pr.State.Acts)
 	if pr.State.Network.MayChangeUnit(pr.State.People, pr.State.Ledger) {
-		unit = cmp.Or(desk.MatchingUnit(pr.State, networkUnit), unit)
+		unit = cmp.Or(networks.MatchingUnit(pr.State, networkUnit), unit)
 	}
 	d.Terms = newTermsForm(pr, unit, networkUnit, link.Terms.Delegates)
 	present, _ := pr.State.People.Unit(link.Terms.Unit)
@@ -122,7 +125,7 @@ func showTerms(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 func showLeaving(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d, link, err := newChangePage(pr)
-	if warning := pr.LeavingWarning(); warning != nil {
+	if warning := networks.LeavingWarning(pr.View); warning != nil {
 		d.Warning = &r.LocalizeError(pr.Error(warning)).Localized
 	}
 	d.HubDir = hubDir(r, link)
@@ -138,7 +141,7 @@ func hubDir(v *kit.Request, link network.Link) (dir string) {
 }
 
 func proposeTerms(v *kit.Request) (string, error) {
-	fields := wish.Values{"code": {v.Typed("membership")}, "amount": {v.Typed("amount")}}
+	fields := command.Values{"code": {v.Typed("membership")}, "amount": {v.Typed("amount")}}
 	for i := range maxDelegateFields {
 		if who := v.Typed(delegateFieldName(i)); who != "" && !slices.Contains(fields["who"], who) {
 			fields["who"] = append(fields["who"], who)
@@ -172,14 +175,14 @@ func checkChanged(link network.Link, t network.Terms) error {
 
 func proposeLeaving(v *kit.Request) (string, error) {
 	anyTerms := func(network.Link, network.Terms) error { return nil }
-	return "", proposeAndSupport(v, wish.Values{"amount": {"0"}}, anyTerms)
+	return "", proposeAndSupport(v, command.Values{"amount": {"0"}}, anyTerms)
 }
 
 // proposeAndSupport opens a vote on the terms under a title that says what it changes, and votes yes.
-func proposeAndSupport(v *kit.Request, fields wish.Values, check func(network.Link, network.Terms) error) error {
-	cmd := wish.OpenProposal{Changes: []wish.Change{{Kind: proposal.EffectNetwork, Fields: fields}}}
+func proposeAndSupport(v *kit.Request, fields command.Values, check func(network.Link, network.Terms) error) error {
+	cmd := decide.OpenProposal{Changes: []command.Change{{Kind: proposal.EffectNetwork, Fields: fields}}}
 	err := v.ReadView(func(at *api.Presenter) error {
-		terms, err := cmd.Terms(wish.NewAuthor(at.View))
+		terms, err := cmd.Terms(service.NewAuthor(at.View))
 		if err != nil {
 			return err
 		}
@@ -195,7 +198,7 @@ func proposeAndSupport(v *kit.Request, fields wish.Values, check func(network.Li
 		return err
 	}
 	v.PostForm.Del(kit.TokenField) // the node accepts it for one command only
-	if _, err = v.Do(wish.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)}); err == nil {
+	if _, err = v.Do(decide.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)}); err == nil {
 		v.SetConfirmation(v.Say("The vote has started, and you voted yes."))
 	}
 	return err

@@ -9,13 +9,14 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/client"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/work"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
 
 // signAndWarn is like [kit.Request.SignAndConfirm], and adds the command's warnings to the confirmation.
-func signAndWarn(v *kit.Request, cmd wish.Command, done template.HTML, next string) (string, error) {
+func signAndWarn(v *kit.Request, cmd command.Command, done template.HTML, next string) (string, error) {
 	made, err := v.Do(cmd)
 	for _, warning := range made.Warnings {
 		done += "<br><b>" + kit.Isolated(v.Sentence(warning.Text)) + "</b>"
@@ -28,7 +29,7 @@ func signAndWarn(v *kit.Request, cmd wish.Command, done template.HTML, next stri
 
 // clientOptions returns the clients that a form offers. The chosen one, if any, may be archived.
 func clientOptions(pr *api.Presenter, chosen *api.Item) (all []api.Who) {
-	for _, c := range pr.Clients() {
+	for _, c := range work.Clients(pr.View) {
 		if !c.Archived || (chosen != nil && c.ID == chosen.ID) {
 			all = append(all, api.Who{ID: c.ID, Name: c.Name})
 		}
@@ -70,7 +71,7 @@ func showClients(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 }
 
 func offerService(v *kit.Request) (string, error) {
-	return v.Sign(wish.OfferService{Listing: v.Typed("listing"), Off: v.Typed("do") == "own"})
+	return v.Sign(work.OfferService{Listing: v.Typed("listing"), Off: v.Typed("do") == "own"})
 }
 
 func showClient(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -92,8 +93,8 @@ func showClientForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		return kit.Page{Template: "client-form", Title: "Edit client", Data: d, Style: "hours"}, err
 	}
 	d := clientForm{New: true}
-	d.Days = wish.DefaultDaysToPay
-	if booked, err := wish.FindBooking(pr.View, r.Query("booking")); err == nil {
+	d.Days = work.DefaultDaysToPay
+	if booked, err := work.FindBooking(pr.View, r.Query("booking")); err == nil {
 		d.BillingName = booked.Customer.Name
 		d.Email = booked.Customer.Contact
 		d.Note = booked.Customer.Note
@@ -108,7 +109,7 @@ func saveClient(v *kit.Request) (string, error) {
 	if v.PathValue("id") == "" {
 		v.MarkEdited()
 	}
-	cmd := wish.SaveClient{
+	cmd := work.SaveClient{
 		Client: cmp.Or(v.PathValue("id"), v.Typed("name")), New: v.PathValue("id") == "", Rate: v.Typed("amount"),
 		Language: v.Edited("invoice-language"), BillingName: v.Edited("billing-name"), Address: v.Edited("address"),
 		TaxNumber: v.Edited("tax-number"), Email: v.Edited("email"), Reference: v.Edited("reference"),
@@ -131,17 +132,17 @@ func saveClient(v *kit.Request) (string, error) {
 }
 
 func setClientRate(v *kit.Request) (string, error) {
-	return signAndWarn(v, wish.SaveClient{
+	return signAndWarn(v, work.SaveClient{
 		Client: v.PathValue("id"), Rate: v.Typed("amount"), From: v.Typed("from"), DropRate: v.Typed("drop"),
 	}, v.Say("The client is saved."), "")
 }
 
 func setClientNotes(v *kit.Request) (string, error) {
-	cmd := wish.SetClientNotes{Client: v.PathValue("id"), Text: v.Typed("text")}
+	cmd := work.SetClientNotes{Client: v.PathValue("id"), Text: v.Typed("text")}
 	return v.SignAndConfirm(cmd, v.Say("The client is saved."), "")
 }
 
 func archiveClient(v *kit.Request) (string, error) {
-	cmd := wish.SaveClient{Client: v.PathValue("id"), Archived: new(v.Typed("archived") == "true")}
+	cmd := work.SaveClient{Client: v.PathValue("id"), Archived: new(v.Typed("archived") == "true")}
 	return signAndWarn(v, cmd, v.Say("The client is saved."), "")
 }

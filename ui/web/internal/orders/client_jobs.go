@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"coop/crdt/rules/client"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -77,7 +77,7 @@ type jobPage struct {
 	Clients  []api.Who
 	Options  []workerOption
 	Sale     string // the booking for which a job is being planned
-	Customer desk.Customer
+	Customer view.Customer
 }
 
 // weekdayOption is a day on which a job can repeat.
@@ -106,9 +106,9 @@ func (f orderHelpers) Weekday(name string) template.HTML {
 func showNewJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := jobPage{New: true, Clients: clientOptions(pr, nil), Options: workerOptions(pr, nil), Sale: r.Query("booking")}
 	err := checkPlanner(pr)
-	var booked wish.Booked
+	var booked work.Booked
 	if err == nil && d.Sale != "" {
-		booked, err = wish.FindBooking(pr.View, d.Sale)
+		booked, err = work.FindBooking(pr.View, d.Sale)
 	}
 	d.ClientID, d.Customer = cmp.Or(r.Query("client"), booked.Job.Client), booked.Customer
 	d.First, d.Start, _ = strings.Cut(booked.Job.From, " ")
@@ -143,7 +143,7 @@ func saveJob(v *kit.Request) (string, error) {
 	if v.PathValue("id") == "" {
 		v.MarkEdited()
 	}
-	cmd := wish.PlanJob{
+	cmd := work.PlanJob{
 		Job: v.PathValue("id"), Client: v.EditedText("client"), Title: v.EditedText("title"), Last: v.Edited("last"),
 		Booking: v.Query("booking"), Workers: v.EditedOptions("workers"), Since: v.EditedText("since"),
 	}
@@ -205,21 +205,21 @@ func showVisit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // postedVisit returns the visit that the address or the form names.
-func postedVisit(v *kit.Request) wish.JobVisit {
-	return wish.JobVisit{
+func postedVisit(v *kit.Request) work.JobVisit {
+	return work.JobVisit{
 		Job: cmp.Or(v.PathValue("id"), v.Typed("job")), Date: cmp.Or(v.PathValue("day"), v.Typed("date")),
 	}
 }
 
 func recordVisit(v *kit.Request) (string, error) {
-	cmd := wish.RecordVisit{
+	cmd := work.RecordVisit{
 		JobVisit: postedVisit(v), Hours: v.Typed("hours"), Who: v.Typed("who"), Note: v.Typed("note"),
 	}
 	return signAndWarn(v, cmd, v.Say("The hours are saved."), "")
 }
 
 func changeVisit(v *kit.Request) (string, error) {
-	cmd := wish.ChangeVisit{JobVisit: postedVisit(v)}
+	cmd := work.ChangeVisit{JobVisit: postedVisit(v)}
 	if cmd.From, cmd.Until = editedTimes(v); cmd.From+cmd.Until == "" {
 		v.MarkEdited() // saving the same workers answers a refusal
 	}
@@ -228,9 +228,9 @@ func changeVisit(v *kit.Request) (string, error) {
 }
 
 func cancelVisit(v *kit.Request) (string, error) {
-	return v.Sign(wish.ChangeVisit{JobVisit: postedVisit(v), Cancelled: new(v.Typed("undo") == "")})
+	return v.Sign(work.ChangeVisit{JobVisit: postedVisit(v), Cancelled: new(v.Typed("undo") == "")})
 }
 
 func declineVisit(v *kit.Request) (string, error) {
-	return v.Sign(wish.DeclineVisit{JobVisit: postedVisit(v), Undo: v.Typed("undo") != ""})
+	return v.Sign(work.DeclineVisit{JobVisit: postedVisit(v), Undo: v.Typed("undo") != ""})
 }

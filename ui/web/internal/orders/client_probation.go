@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"coop/crdt/rules/member"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -30,7 +30,7 @@ func showProbation(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func proposeProbation(v *kit.Request) (string, error) {
-	cmd := wish.ProposeProbation{
+	cmd := people.ProposeProbation{
 		Who: v.Typed("who"), Title: v.Typed("title"), Class: v.Typed("class"), End: v.Typed("class") == "",
 	}
 	return v.Propose(cmd, "")

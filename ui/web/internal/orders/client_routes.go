@@ -2,7 +2,8 @@ package orders
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -57,14 +58,14 @@ var clientSubject = kit.Subject{
 			{Menu: kit.PeopleMenu, Path: probationPath, Label: f.Say("Probation")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskRecordVisit: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			work.TaskRecordVisit: {
 				Tab: HoursPath, Heading: f.Say("Your visits without hours"), Action: f.Say("Record hours"),
 				Path: kit.FixedPath(HoursPath),
 			},
-			desk.TaskStaffVisit: {Tab: weekPath, Heading: f.Say("Jobs"), Action: f.Say("View job"), MorePath: weekPath},
-			desk.TaskPlanBooking: {
+			work.TaskStaffVisit: {Tab: weekPath, Heading: f.Say("Jobs"), Action: f.Say("View job"), MorePath: weekPath},
+			work.TaskPlanBooking: {
 				Tab: weekPath, Heading: f.Say("Bookings to plan"), Action: f.Say("Plan job"),
 				Path: func(t api.Task) string { return "/jobs/new?booking=" + t.About.ID.String() },
 			},

@@ -9,8 +9,12 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/billing"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/service/sales"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -27,28 +31,28 @@ func newCleaners(t *testing.T) cleaners {
 	street, ana, others := nodetest.Willow(t, false, "Bo", "Chi")
 	nodetest.Decide([]string{"class:Members,voting", "class:Probation,non-voting", "members:Bo"}, ana)
 	c := cleaners{BooksCoop: webtest.BooksCoop{Ana: ana, Bo: others[0], Chi: others[1]}, street: street}
-	c.Do(ana, wish.SaveClient{New: true, Client: "Elm School", Rate: "28.50 euro", Address: new("1 Elm Road\nLeeds")})
-	c.client = "/clients/" + ana.See().Clients()[0].ID.String()
-	c.job = "/jobs/" + c.Do(ana, wish.PlanJob{
+	c.Do(ana, work.SaveClient{New: true, Client: "Elm School", Rate: "28.50 euro", Address: new("1 Elm Road\nLeeds")})
+	c.client = "/clients/" + work.Clients(ana.See())[0].ID.String()
+	c.job = "/jobs/" + c.Do(ana, work.PlanJob{
 		Client: "Elm School", Title: "Classrooms", From: daysFromNow(-1) + " 16:00", Until: "19:00",
 		Weekdays: strings.Fields("mon tue wed thu fri sat sun"), Workers: &[]string{"Ana", "Bo"},
 	})
-	c.Do(ana, wish.SetClientNotes{Client: "Elm School", Text: "Door code <b>4711"})
+	c.Do(ana, work.SetClientNotes{Client: "Elm School", Text: "Door code <b>4711"})
 	return c
 }
 
-func schoolVisit(days int) wish.JobVisit {
-	return wish.JobVisit{Job: "Elm School", Date: daysFromNow(days)}
+func schoolVisit(days int) work.JobVisit {
+	return work.JobVisit{Job: "Elm School", Date: daysFromNow(days)}
 }
 
 func clientPages(t *testing.T, ctx context.Context) {
 	c := newCleaners(t)
-	c.Do(c.Ana, wish.SaveClient{New: true, Client: "Mill Lane Surgery", Rate: "31 euro"})
-	c.Do(c.Ana, wish.PlanJob{
+	c.Do(c.Ana, work.SaveClient{New: true, Client: "Mill Lane Surgery", Rate: "31 euro"})
+	c.Do(c.Ana, work.PlanJob{
 		Client: "Mill Lane Surgery", From: daysFromNow(0) + " 18:00", Until: "20:00", Workers: &[]string{"Bo"},
 	})
-	c.Do(c.Ana, wish.RecordVisit{JobVisit: schoolVisit(-1), Who: "Bo"})
-	c.Do(c.Bo, wish.AddHours{Hours: "0:40", Kind: "travel"})
+	c.Do(c.Ana, work.RecordVisit{JobVisit: schoolVisit(-1), Who: "Bo"})
+	c.Do(c.Bo, work.AddHours{Hours: "0:40", Kind: "travel"})
 	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, c.Ana).User, map[string]string{
 		"clients": "/clients", "client": c.client, "client-new": "/clients/new", "client-edit": c.client + "/edit",
 		"job-week": "/jobs", "job-new": "/jobs/new", "job": c.job, "job-visit": c.job + "/" + daysFromNow(-1),
@@ -83,15 +87,15 @@ func TestVisitRecordedOfflineCountsOnce(t *testing.T) {
 	t.Parallel()
 	c := newCleaners(t)
 	ana, bo := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Bo)
-	c.Do(c.Ana, wish.ChangeVisit{JobVisit: schoolVisit(0), Cancelled: new(true)})
+	c.Do(c.Ana, work.ChangeVisit{JobVisit: schoolVisit(0), Cancelled: new(true)})
 	webtest.WantText(t, bo.Get("/news"), "Ana assigned you to a job for Elm School", "Ana cancelled your visit")
 	webtest.WantText(t, bo.Get("/"), "Record your hours for 1 visit", "Elm School · Classrooms")
 	webtest.WantInCalendar(t, c.Bo, "SUMMARY:Elm School · Classrooms", "STATUS:CANCELLED")
 	webtest.WantText(t, bo.Get("/find?q=classrooms"), "Elm School")
 
 	c.street.Part(c.Bo)
-	c.Ana.Does(wish.RecordVisit{JobVisit: schoolVisit(-1), Who: "Bo"})
-	c.Ana.Await("the hours are committed", func(v *desk.View) bool { return v.State.Committed.Hours.Entries.Len() == 1 })
+	c.Ana.Does(work.RecordVisit{JobVisit: schoolVisit(-1), Who: "Bo"})
+	c.Ana.Await("the hours are committed", func(v *view.View) bool { return v.State.Committed.Hours.Entries.Len() == 1 })
 	tap, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "visit")
 	webtest.WantNoText(t, bo.Submit(tap), "Your visits without hours")
 	c.street.Meet(c.Ana, c.Bo)
@@ -111,7 +115,7 @@ func TestVisitOnASickDayIsNeitherAskedForNorTicked(t *testing.T) {
 	t.Parallel()
 	c := newCleaners(t)
 	ana, bo := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Bo)
-	c.Do(c.Ana, wish.ChangeVisit{JobVisit: schoolVisit(0), Cancelled: new(true)})
+	c.Do(c.Ana, work.ChangeVisit{JobVisit: schoolVisit(0), Cancelled: new(true)})
 	tap, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "visit")
 	sick, _ := webtest.FillForm(t, "/hours", bo.Get("/hours"), "add", "hours", "3", "day", daysFromNow(-1), "kind", "sick")
 	webtest.WantNoText(t, bo.Submit(sick), "Your visits without hours")
@@ -126,16 +130,16 @@ func TestNewcomerGetsClientNotesOnceAssigned(t *testing.T) {
 	c := newCleaners(t)
 	ana, chi := webtest.OpenAsMember(t, c.Ana), webtest.OpenAsMember(t, c.Chi)
 	webtest.WantText(t, chi.Get("/hours"), "Guests can’t record hours")
-	id := c.Do(c.Ana, wish.ProposeProbation{Who: "Chi", Title: "Chi"})
-	c.Do(c.Ana, wish.Vote{Proposal: id, Option: "yes"})
-	c.Do(c.Bo, wish.Vote{Proposal: id, Option: "yes"})
+	id := c.Do(c.Ana, people.ProposeProbation{Who: "Chi", Title: "Chi"})
+	c.Do(c.Ana, decide.Vote{Proposal: id, Option: "yes"})
+	c.Do(c.Bo, decide.Vote{Proposal: id, Option: "yes"})
 	webtest.WantText(t, ana.Get("/probation"), "Propose full membership")
-	c.Do(c.Chi, wish.AddHours{Hours: "2", Client: "elm school"})
+	c.Do(c.Chi, work.AddHours{Hours: "2", Client: "elm school"})
 	webtest.WantNoText(t, chi.Get(c.client), "Door code")
 
-	c.Do(c.Bo, wish.DeclineVisit{JobVisit: schoolVisit(1)})
+	c.Do(c.Bo, work.DeclineVisit{JobVisit: schoolVisit(1)})
 	webtest.WantText(t, ana.Get("/"), "Find someone for Elm School")
-	c.Do(c.Ana, wish.ChangeVisit{JobVisit: schoolVisit(1), Workers: &[]string{"Ana", "Chi"}})
+	c.Do(c.Ana, work.ChangeVisit{JobVisit: schoolVisit(1), Workers: &[]string{"Ana", "Chi"}})
 	webtest.WantNoText(t, ana.Get("/"), "Find someone")
 	if err := c.Ana.PassKeys(t.Context()); err != nil {
 		t.Fatal(err)
@@ -158,10 +162,10 @@ func TestBookingBecomesAClientsJob(t *testing.T) {
 	send(s.Request(t, "Zoë Lind"), "accept")
 	webtest.WantText(t, ana.Get("/"), "Plan a job for the booking")
 	v := s.Ana.See()
-	if n := len(v.UnplannedBookings()); n != 1 {
+	if n := len(work.UnplannedBookings(v)); n != 1 {
 		t.Fatalf("%d bookings wait for a job", n)
 	}
-	sale, _ := v.State.Sales.Sales.Get(v.UnplannedBookings()[0].Sale)
+	sale, _ := v.State.Sales.Sales.Get(work.UnplannedBookings(v)[0].Sale)
 	if sale.Payee != v.State.People.Coop || sale.Due() != 0 {
 		t.Errorf("the booking is credited to someone: %+v", sale)
 	}
@@ -171,17 +175,17 @@ func TestBookingBecomesAClientsJob(t *testing.T) {
 	webtest.WantText(t, send("/jobs/new"+query, "save", "client", "Z.L."), "10:00–11:00", "Z.L.", "Repair")
 	webtest.WantNoText(t, ana.Get("/"), "Plan a job for the booking")
 	webtest.WantNoText(t, ana.Get("/sales?show=open"), "Invoiced after the work")
-	s.Do(s.Ana, wish.ChangeVisit{JobVisit: wish.JobVisit{Job: "Z.L.", Date: "2090-05-17"}, From: "2090-05-18 10:30",
+	s.Do(s.Ana, work.ChangeVisit{JobVisit: work.JobVisit{Job: "Z.L.", Date: "2090-05-17"}, From: "2090-05-18 10:30",
 		Workers: &[]string{"Bo"}})
 	booked := sale.Lines[0].Goods
 	for _, cancelled := range []bool{true, false} {
-		s.Do(s.Ana, wish.ChangeVisit{JobVisit: wish.JobVisit{Job: "Z.L."}, Cancelled: &cancelled})
+		s.Do(s.Ana, work.ChangeVisit{JobVisit: work.JobVisit{Job: "Z.L."}, Cancelled: &cancelled})
 		held := slices.Collect(s.Ana.See().State.Deals.Bookings(booked.Listing, 0))
 		if cancelled && len(held) > 0 || !cancelled && (len(held) != 1 || held[0].From-booked.From != (24*60+30)*60_000) {
 			t.Errorf("cancelled: %t, and the storefront reserves %v", cancelled, held)
 		}
 	}
-	s.Do(s.Ana, wish.CloseSale{Sale: sale.ID.String(), Cancel: true})
+	s.Do(s.Ana, sales.CloseSale{Sale: sale.ID.String(), Cancel: true})
 	webtest.WantText(t, webtest.OpenAsMember(t, s.Bo).Get("/news"), "cancelled your visit")
 	webtest.WantText(t, ana.Get("/jobs?day=2090-05-17"), "Cancelled")
 }
@@ -189,8 +193,8 @@ func TestBookingBecomesAClientsJob(t *testing.T) {
 func TestHoursForACancelledVisitAreNotTicked(t *testing.T) {
 	t.Parallel()
 	c := newCleaners(t)
-	c.Do(c.Bo, wish.RecordVisit{JobVisit: schoolVisit(-1)})
-	c.Do(c.Ana, wish.ChangeVisit{JobVisit: schoolVisit(-1), Cancelled: new(true)})
+	c.Do(c.Bo, work.RecordVisit{JobVisit: schoolVisit(-1)})
+	c.Do(c.Ana, work.ChangeVisit{JobVisit: schoolVisit(-1), Cancelled: new(true)})
 	page := webtest.OpenAsMember(t, c.Ana).Get("/hours")
 	webtest.WantText(t, page, "The visit was cancelled")
 	if strings.Contains(page, `@0" checked`) {
@@ -200,9 +204,9 @@ func TestHoursForACancelledVisitAreNotTicked(t *testing.T) {
 
 func TestClientsAreSortedAndArchivingWarnsOfFees(t *testing.T) {
 	c := newCleaners(t)
-	c.Do(c.Ana, wish.SaveClient{New: true, Client: "Éclair", Rate: "30 euro"})
-	c.Do(c.Ana, wish.SetClientPrice{Client: "Éclair", Text: "Supplies", Per: "month", Amount: "10", From: "2024-01"})
-	first := c.Ana.See().Clients()[0]
+	c.Do(c.Ana, work.SaveClient{New: true, Client: "Éclair", Rate: "30 euro"})
+	c.Do(c.Ana, billing.SetClientPrice{Client: "Éclair", Text: "Supplies", Per: "month", Amount: "10", From: "2024-01"})
+	first := work.Clients(c.Ana.See())[0]
 	if first.Name != "Éclair" {
 		t.Fatalf("the first client is %s", first.Name)
 	}

@@ -10,8 +10,7 @@ import (
 	"coop/crdt/rules/hours"
 	"coop/crdt/rules/invoice"
 	"coop/internal/alphabet"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -58,10 +57,10 @@ func (d *hoursPage) addWeek(pr *api.Presenter, r *kit.Request) {
 			}
 		}
 		weekday := r.Language.Sentence(day.Time().Weekday().String())
-		d.Week = append(d.Week, workedDay{day.String(), weekday, desk.FormatMinutes(minutes), minutes})
+		d.Week = append(d.Week, workedDay{day.String(), weekday, work.FormatMinutes(minutes), minutes})
 		total += minutes
 	}
-	d.WeekTotal = desk.FormatMinutes(total)
+	d.WeekTotal = work.FormatMinutes(total)
 }
 
 // shiftHours is the length of a member's attended shifts that have no entry.
@@ -127,7 +126,7 @@ func confirmable(pr *api.Presenter) []api.Who {
 
 // addPeople fills Others and Shifts.
 func (d *hoursPage) addPeople(pr *api.Presenter) error {
-	lines, err := pr.ShiftHours("")
+	lines, err := work.ShiftHours(pr.View, "")
 	minutes := map[record.ID]int64{}
 	for _, l := range lines {
 		minutes[l.Worker] += l.Minutes
@@ -135,7 +134,7 @@ func (d *hoursPage) addPeople(pr *api.Presenter) error {
 	d.Others = confirmable(pr)
 	for _, who := range shared.TradingPeople(pr, true) {
 		if n := minutes[who.ID]; n > 0 {
-			d.Shifts = append(d.Shifts, shiftHours{who, desk.FormatMinutes(n)})
+			d.Shifts = append(d.Shifts, shiftHours{who, work.FormatMinutes(n)})
 		}
 	}
 	return err
@@ -155,18 +154,18 @@ func showHoursEntry(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func addHours(v *kit.Request) (string, error) {
-	cmd := wish.AddHours{Hours: v.Typed("hours"), Day: v.Typed("day"), Who: v.Typed("who"), Note: v.Typed("note")}
+	cmd := work.AddHours{Hours: v.Typed("hours"), Day: v.Typed("day"), Who: v.Typed("who"), Note: v.Typed("note")}
 	cmd.Client, cmd.Kind, cmd.Until = v.Typed("client"), v.Typed("kind"), v.Typed("until")
 	cmd.BilledAs = v.Typed("billed_as")
 	return signAndWarn(v, cmd, v.Say("The hours are saved."), HoursPath)
 }
 
 func addShiftHours(v *kit.Request) (string, error) {
-	return signAndWarn(v, wish.AddShiftHours{}, v.Say("The hours are saved."), HoursPath)
+	return signAndWarn(v, work.AddShiftHours{}, v.Say("The hours are saved."), HoursPath)
 }
 
 func correctHours(v *kit.Request) (string, error) {
-	return signAndWarn(v, wish.CorrectHours{
+	return signAndWarn(v, work.CorrectHours{
 		Entry: v.Typed("entry"), Hours: v.Typed("hours"), Day: v.Typed("day"), Note: new(v.Typed("note")),
 		Client: v.Edited("client"), Kind: v.Typed("kind"), BilledAs: v.Edited("billed_as"),
 	}, v.Say("The hours are saved."), v.URL.Path)
@@ -174,7 +173,7 @@ func correctHours(v *kit.Request) (string, error) {
 
 // reviewHours confirms or declines the versions that the page showed.
 func reviewHours(v *kit.Request) (string, error) {
-	return v.Sign(wish.ReviewHours{
+	return v.Sign(work.ReviewHours{
 		Entries: v.PostForm["entry"], Decline: v.Typed("do") == "decline", Note: v.Typed("reason"),
 	})
 }

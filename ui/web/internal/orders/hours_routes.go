@@ -2,7 +2,8 @@ package orders
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -33,8 +34,8 @@ var hoursSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: HoursPath, Label: f.Say("Hours worked")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskConfirmHours: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{work.TaskConfirmHours: {
 			Tab: HoursPath, Heading: f.Say("Hours worked"), Action: f.Say("Review hours"),
 			Path: kit.FixedPath(HoursPath),
 		}}

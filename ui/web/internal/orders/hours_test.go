@@ -8,8 +8,10 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/books"
+	"coop/node/service/orders"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -17,9 +19,9 @@ import (
 func bakery(t *testing.T) (ana, bo *nodetest.House, entry string) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo = others[0]
-	shift := ana.Does(wish.OpenShift{Title: "Sweep", Start: "2020-02-03 10:00", End: "12:00"})
-	ana.Does(wish.ConfirmShift{Shift: shift.String(), Attended: []string{"Bo"}})
-	entry = "/hours/" + bo.Does(wish.AddHours{Hours: "7:30", Note: "<b>Baking"}).String()
+	shift := ana.Does(work.OpenShift{Title: "Sweep", Start: "2020-02-03 10:00", End: "12:00"})
+	ana.Does(work.ConfirmShift{Shift: shift.String(), Attended: []string{"Bo"}})
+	entry = "/hours/" + bo.Does(work.AddHours{Hours: "7:30", Note: "<b>Baking"}).String()
 	nodetest.AwaitSame(ana, bo)
 	return ana, bo, entry
 }
@@ -48,22 +50,22 @@ func TestDividendFollowsConfirmedHours(t *testing.T) {
 	now := time.Now()
 	month := time.Date(now.Year(), now.Month()-1, 1, 0, 0, 0, 0, time.UTC)
 	day := month.Format(time.DateOnly)
-	c.Do(anas, wish.AddHours{Hours: "1:20", Day: day})
-	c.Do(bos, wish.AddHours{Hours: "4", Day: day})
-	c.Do(bos, wish.ReviewHours{All: true})
+	c.Do(anas, work.AddHours{Hours: "1:20", Day: day})
+	c.Do(bos, work.AddHours{Hours: "4", Day: day})
+	c.Do(bos, work.ReviewHours{All: true})
 	webtest.WantText(t, ana.Get("/"), "Confirm 2 entries of hours worked")
 	form, _ := webtest.FillForm(t, "/hours", ana.Get("/hours"), "confirm")
 	if page := ana.Submit(form); strings.Contains(page, "<b>Baking") {
 		t.Error("the note is not escaped")
 	}
-	c.Do(anas, wish.BookInvoice{
+	c.Do(anas, orders.BookInvoice{
 		Party: "Bank", New: true, Issued: true, Total: "100 euro", Number: new("1"), Day: day, Category: new("loans"),
 	})
 	webtest.WantText(t, bo.Get("/news"), "Ana confirmed 11:30 hours of your work")
 
 	nodetest.Decide([]string{"office:Bo,auditor", "bylaw:period-first=" + month.Format("200601")}, anas, bos)
-	bos.Await("the period is closed", func(v *desk.View) bool { return v.State.Committed.Books.Closed() > 0 })
-	c.Do(bos, wish.SignPeriod{Period: "1"})
+	bos.Await("the period is closed", func(v *view.View) bool { return v.State.Committed.Books.Closed() > 0 })
+	c.Do(bos, books.SignPeriod{Period: "1"})
 	const link = "/decisions/new?what=dividend"
 	propose := func(surplus string) string {
 		form, _ := webtest.FillForm(t, link, bo.Get(link), "look", "amount", "100", "unit", "euro", "from", "1", "to", "1",
@@ -82,8 +84,8 @@ func TestDividendFollowsConfirmedHours(t *testing.T) {
 
 func TestHoursPageSumsTheUsersWeek(t *testing.T) {
 	ana, bo, _ := bakery(t)
-	bo.Does(wish.AddHours{Hours: "1:15"})
-	bo.Does(wish.AddHours{Hours: "3", Day: bo.Now().AddDate(0, 0, -7).Format(time.DateOnly)})
+	bo.Does(work.AddHours{Hours: "1:15"})
+	bo.Does(work.AddHours{Hours: "3", Day: bo.Now().AddDate(0, 0, -7).Format(time.DateOnly)})
 	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/hours"), "This week 8:45")
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/hours"), "This week 0:00")
 }

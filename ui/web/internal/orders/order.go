@@ -10,8 +10,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
@@ -46,7 +46,7 @@ func listOrders(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	for o := range pr.State.Orders.Active() {
 		d.Unsaved[o.ID] = hasUnsaved(pr, r, o)
 	}
-	d.Repeating, d.HasDates = pr.RepeatingOrders(), len(pr.OrderDates()) > 0
+	d.Repeating, d.HasDates = pr.RepeatingOrders(), len(orders.OrderDates(pr.View)) > 0
 	d.HasPickups = pr.SeesAll() && slices.ContainsFunc(slices.Concat(d.Active, d.Past),
 		func(o api.Order) bool { return o.Pickup != nil })
 	return kit.Page{Template: "orders", Title: "Orders", Data: d, Live: "orders", Style: orderStyle}, err
@@ -98,7 +98,7 @@ func showOrderForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 		return kit.Page{Redirect: "/suppliers"}, nil
 	}
 	var d newOrderPage
-	if d.Supplier, err = desk.FindSupplierIn(pr.State, r.FormValue("supplier")); err != nil {
+	if d.Supplier, err = orders.FindSupplierIn(pr.State, r.FormValue("supplier")); err != nil {
 		return out, err
 	}
 	d.orderChoices, d.Articles = choicesFor(pr, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
@@ -112,7 +112,7 @@ func showOrderForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 }
 
 func openOrder(v *kit.Request) (string, error) {
-	cmd := wish.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
+	cmd := orders.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
 		Fund: v.Typed("fund"), Minimum: v.Typed("minimum"), Markup: v.Typed("markup"), Closes: v.Typed("closes"),
 		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != "", Series: v.Typed("series")}
 	if cmd.Repeat {
@@ -133,7 +133,7 @@ func openOrder(v *kit.Request) (string, error) {
 func orderPath(v *kit.Request) string { return "/orders/" + v.PathValue("id") }
 
 // changeOrder executes a command, confirms it, and leads to the order's page.
-func changeOrder(v *kit.Request, cmd wish.Command, done template.HTML) (string, error) {
+func changeOrder(v *kit.Request, cmd command.Command, done template.HTML) (string, error) {
 	return v.SignAndConfirm(cmd, done, orderPath(v))
 }
 
@@ -165,9 +165,9 @@ func showOrder(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // dropSuspended keeps withdrawn articles from returning to the user's basket.
 func dropSuspended(v *kit.Request) (string, error) {
-	cmd := wish.FillBasket{Order: v.PathValue("id"), Add: true}
+	cmd := orders.FillBasket{Order: v.PathValue("id"), Add: true}
 	for _, code := range v.PostForm["code"] {
-		cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: code})
+		cmd.Lines = append(cmd.Lines, orders.BasketLine{Code: code})
 	}
 	return changeOrder(v, cmd, v.Say("These articles will not return to your basket."))
 }

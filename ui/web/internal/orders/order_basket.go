@@ -14,8 +14,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -174,7 +173,7 @@ func offerDigest(price string, weighed bool, measure string) string {
 
 // currentOffer returns the [offerDigest] of the article with a code, or "" if the order does not offer it.
 func currentOffer(pr *api.Presenter, o order.Order, code string) string {
-	a, ok := desk.OfferedArticle(pr.State, o, code)
+	a, ok := orders.OfferedArticle(pr.State, o, code)
 	if !ok {
 		return ""
 	}
@@ -185,7 +184,7 @@ func currentOffer(pr *api.Presenter, o order.Order, code string) string {
 // renewalDigest identifies the prices of the user's basket if they have risen beyond what it allows, and is otherwise
 // empty. Saving then signs the whole basket at those prices.
 func renewalDigest(pr *api.Presenter, o order.Order) string {
-	if prices := pr.OutgrownBasket(o); prices != nil {
+	if prices := orders.OutgrownBasket(pr.View, o); prices != nil {
 		return digestOf(prices)
 	}
 	return ""
@@ -196,7 +195,7 @@ func saveBasket(v *kit.Request) (string, error) {
 	cmd, unchanged := touched.command(v.PathValue("id"), v.Typed("renew") != ""), false
 	var key string
 	err := v.ReadView(func(at *api.Presenter) error {
-		o, err := desk.FindOrder(at.State, cmd.Order)
+		o, err := orders.FindOrder(at.State, cmd.Order)
 		key = unsavedKey(at, o)
 		if err != nil || o.Status != order.Open {
 			return err
@@ -249,7 +248,7 @@ func confirmDoubts(v *kit.Request, doubts []*reason.Reason) error {
 }
 
 func repeatBasket(v *kit.Request) (string, error) {
-	cmd := wish.RepeatBasket{Order: v.PathValue("id"), Stop: v.Typed("stop") != ""}
+	cmd := orders.RepeatBasket{Order: v.PathValue("id"), Stop: v.Typed("stop") != ""}
 	if cmd.Stop {
 		return changeOrder(v, cmd, v.Say("Your standing order is stopped."))
 	}
@@ -266,22 +265,22 @@ func repeatBasket(v *kit.Request) (string, error) {
 }
 
 func placeStanding(v *kit.Request) (string, error) {
-	cmd := wish.RepeatBasket{Order: v.PathValue("id"), Now: true}
+	cmd := orders.RepeatBasket{Order: v.PathValue("id"), Now: true}
 	return changeOrder(v, cmd, v.Say("Your basket is saved. You can change it until the order closes."))
 }
 
 func releaseBasket(v *kit.Request) (string, error) {
-	return changeOrder(v, wish.ReleaseBasket{Order: v.PathValue("id")}, v.Say("Your reservation is released."))
+	return changeOrder(v, orders.ReleaseBasket{Order: v.PathValue("id")}, v.Say("Your reservation is released."))
 }
 
 func pauseStanding(v *kit.Request) (string, error) {
 	if v.Typed("back") == "" {
 		return "", reason.New("order/pause-day", "")
 	}
-	cmd := wish.PauseStanding{Order: v.PathValue("id"), Until: v.Typed("back")}
+	cmd := orders.PauseStanding{Order: v.PathValue("id"), Until: v.Typed("back")}
 	return changeOrder(v, cmd, v.Say("Your standing order is paused."))
 }
 
 func resumeStanding(v *kit.Request) (string, error) {
-	return changeOrder(v, wish.PauseStanding{Order: v.PathValue("id")}, v.Say("Your standing order is saved."))
+	return changeOrder(v, orders.PauseStanding{Order: v.PathValue("id")}, v.Say("Your standing order is saved."))
 }

@@ -10,8 +10,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -82,9 +81,9 @@ func applyStep(v *kit.Request, at *api.Presenter, o order.Order, touched touched
 	if code == "" {
 		code, steps = v.Typed("less"), -1
 	}
-	a, ok := desk.OfferedArticle(at.State, o, code)
+	a, ok := orders.OfferedArticle(at.State, o, code)
 	l := postedLine(v, code)
-	n, err := wish.ReadQuantity(a, l.Want)
+	n, err := orders.ReadQuantity(a, l.Want)
 	if !ok || err != nil {
 		return "" // the page reports the quantity
 	}
@@ -105,12 +104,12 @@ func applyStep(v *kit.Request, at *api.Presenter, o order.Order, touched touched
 }
 
 // command returns the command that saves the lines.
-func (t touchedLines) command(id string, renew bool) wish.FillBasket {
-	cmd := wish.FillBasket{Order: id, Add: true, Renew: renew}
+func (t touchedLines) command(id string, renew bool) orders.FillBasket {
+	cmd := orders.FillBasket{Order: id, Add: true, Renew: renew}
 	for _, code := range slices.Sorted(maps.Keys(t)) {
 		l := t[code]
 		cmd.Lines = append(cmd.Lines,
-			wish.BasketLine{Code: code, Count: l.Want, Tolerance: l.Extra, MaxPrice: l.Highest})
+			orders.BasketLine{Code: code, Count: l.Want, Tolerance: l.Extra, MaxPrice: l.Highest})
 	}
 	return cmd
 }

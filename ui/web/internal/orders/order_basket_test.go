@@ -10,8 +10,8 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -19,15 +19,15 @@ import (
 func releaseForm(t *testing.T, covered map[string]bool) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	id := webtest.OpenMillOrder(webtest.MillList, house)
-	house.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "juice", Count: "1"}}})
-	house.Does(wish.CloseOrder{Order: id})
-	house.Refuses(wish.ReleaseBasket{Order: id}, "order/not-overdue")
+	house.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "juice", Count: "1"}}})
+	house.Does(orders.CloseOrder{Order: id})
+	house.Refuses(orders.ReleaseBasket{Order: id}, "order/not-overdue")
 	o := webtest.LatestOrder(house)
 	for _, name := range []string{"Dairy", "Bakery", "Orchard", "Brewery", "Apiary"} {
 		house.Sleep(3 * 24 * time.Hour) // a long time without records would look like a wrong clock
-		house.Does(wish.AddSupplier{Name: name, Unit: "euro"})
+		house.Does(orders.AddSupplier{Name: name, Unit: "euro"})
 	}
-	house.Await("the order is overdue", func(v *desk.View) bool { return v.State.Orders.Overdue(v.State.People, o) })
+	house.Await("the order is overdue", func(v *view.View) bool { return v.State.Orders.Overdue(v.State.People, o) })
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, house), T: t, Covered: covered}
 	f.Send("/orders/"+id, "release")
 	if v := house.See(); v.State.Ledger.Account(o.Account(v.Me.ID)).Reserved != 0 {
@@ -54,7 +54,7 @@ func TestStaleBasketFormErasesNothing(t *testing.T) {
 	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id
 	pressOnPage(ana, t, at, ana.Get(at), "save", "n:flour", "2", "n:juice", "1")
 	stale := ana.Get(at + "?go=all")
-	house.Does(wish.FillBasket{Order: id, Add: true, Lines: []wish.BasketLine{{Code: "flour", Count: "6"},
+	house.Does(orders.FillBasket{Order: id, Add: true, Lines: []orders.BasketLine{{Code: "flour", Count: "6"},
 		{Code: "cheese", Count: "0.5"}}})
 	webtest.WantText(t, pressOnPage(ana, t, at, stale, "save", "n:juice", ""), "Your basket (2)", "About €16.00, at most €19.20")
 }
@@ -82,7 +82,7 @@ func TestBasketAboveItsMaximum(t *testing.T) {
 	bo, at := webtest.OpenAsMember(t, others[0]), "/orders/"+id
 	pressOnPage(bo, t, at, bo.Get(at), "save", "n:cheese", "0.5")
 	nodetest.AwaitSame(house, others[0])
-	house.Does(wish.ChangeOrderPrices{Order: id, Prices: []wish.ArticlePrice{{Code: "cheese", Net: "20"}}})
+	house.Does(orders.ChangeOrderPrices{Order: id, Prices: []orders.ArticlePrice{{Code: "cheese", Net: "20"}}})
 	nodetest.AwaitSame(house, others[0])
 	webtest.WantText(t, bo.Get("/"), "about €10.00, which is above your maximum of €8.40")
 	webtest.WantText(t, bo.Get("/news"), "above your maximum", "changed Farm cheese")
@@ -91,10 +91,10 @@ func TestBasketAboveItsMaximum(t *testing.T) {
 		t.Error("the warning stays after the new price was accepted")
 	}
 	nodetest.AwaitSame(house, others[0])
-	house.Does(wish.CloseOrder{Order: id})
-	house.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "cheese", Quantity: "0.7"}},
-		Weights: []wish.PortionWeight{{Code: "cheese", Who: "Bo", Weight: "0.7"}}})
-	house.Does(wish.SettleOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id, Arrivals: []orders.ArticleArrival{{Code: "cheese", Quantity: "0.7"}},
+		Weights: []orders.PortionWeight{{Code: "cheese", Who: "Bo", Weight: "0.7"}}})
+	house.Does(orders.SettleOrder{Order: id})
 	nodetest.AwaitSame(house, others[0])
 	webtest.WantText(t, bo.Get(at), "€20.00/kg", "Total€14.00", "Charged to your account €12.00", "Above your maximum €2.00",
 		"Still owed€2.00")
@@ -119,16 +119,16 @@ func TestStandingOrderSaysWhatItLeftOut(t *testing.T) {
 
 func TestCatalogueOrderIsSearched(t *testing.T) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(longList(order.MaxArticles))})
+	house.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(longList(order.MaxArticles))})
 	ana := webtest.OpenAsMember(t, house)
 	webtest.WantText(t, ana.Get("/find?q=cheese"), "Farm cheese", "Catalogue of Mill Farm")
-	house.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill Farm"}, Title: "Week 20"})
+	house.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Mill Farm"}, Title: "Week 20"})
 	o := webtest.LatestOrder(house)
 	at := "/orders/" + o.ID.String()
 	webtest.WantText(t, ana.Get("/find?q=cheese"), "Farm cheese", "€14.00/kg", "Week 20")
 	webtest.WantText(t, pressOnPage(ana, t, at, ana.Get(at+"?q=cheese"), "save", "n:cheese", "0.5"), "About €7.00")
-	house.Does(wish.FillBasket{Order: o.ID.String(), Add: true, Lines: []wish.BasketLine{{Code: "apple JUICE", Count: "1"}}})
-	house.Refuses(wish.FillBasket{Order: o.ID.String(), Lines: []wish.BasketLine{{Code: "flou", Count: "1"}}},
+	house.Does(orders.FillBasket{Order: o.ID.String(), Add: true, Lines: []orders.BasketLine{{Code: "apple JUICE", Count: "1"}}})
+	house.Refuses(orders.FillBasket{Order: o.ID.String(), Lines: []orders.BasketLine{{Code: "flou", Count: "1"}}},
 		"order/article-similar")
 	webtest.WantText(t, ana.Get(at+"?go=all"), "Page 1 of 18", "Your basket (2)")
 	if n := webtest.LatestOrder(house).Articles; n != 2 {

@@ -5,7 +5,7 @@ import (
 	"maps"
 
 	"coop/crdt/rules/order"
-	"coop/node/desk"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -50,7 +50,7 @@ func discardBasket(v *kit.Request) (string, error) {
 		return "", err
 	}
 	return cmp.Or(next, orderPath(v)), v.ReadView(func(at *api.Presenter) error {
-		o, err := desk.FindOrder(at.State, v.PathValue("id"))
+		o, err := orders.FindOrder(at.State, v.PathValue("id"))
 		v.Server.Unsaved.Delete(unsavedKey(at, o))
 		return err
 	})

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -58,13 +58,13 @@ func ticksOf(pr *api.Presenter, ids ...record.ID) map[record.ID]*tick {
 
 // collectGoods sets or removes a tick, and returns to its place on the list.
 func collectGoods(v *kit.Request) (string, error) {
-	orders := v.PostForm["order"]
-	cmd := wish.CollectOrder{Order: v.Typed("order"), Also: slices.Clone(orders[min(1, len(orders)):]),
+	list := v.PostForm["order"]
+	cmd := orders.CollectOrder{Order: v.Typed("order"), Also: slices.Clone(list[min(1, len(list)):]),
 		Who: []string{v.Typed("who")}, Undo: v.Typed("undo") != ""}
 	err := v.ReadView(func(at *api.Presenter) error {
-		ids := make([]record.ID, min(len(orders), order.MaxActive))
+		ids := make([]record.ID, min(len(list), order.MaxActive))
 		for i := range ids {
-			ids[i], _ = record.ParseID(orders[i]) // the command reports a wrong one
+			ids[i], _ = record.ParseID(list[i]) // the command reports a wrong one
 		}
 		who, _ := record.ParseID(cmd.Who[0])
 		if t := ticksOf(at, ids...)[who]; t != nil && !cmd.Undo && t.Seen != v.Typed("seen") {
@@ -81,6 +81,6 @@ func collectGoods(v *kit.Request) (string, error) {
 }
 
 // undoTick removes a tick, and says which portions that has changed.
-func undoTick(v *kit.Request, cmd wish.CollectOrder, next string) (string, error) {
+func undoTick(v *kit.Request, cmd orders.CollectOrder, next string) (string, error) {
 	return signAndWarn(v, cmd, v.Say("Their goods no longer count as collected."), next)
 }

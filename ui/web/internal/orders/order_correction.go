@@ -8,7 +8,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -35,27 +35,27 @@ func showCases(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // setCases also posts the empty fields that had a number, which returns them to what the baskets fill.
 func setCases(v *kit.Request) (string, error) {
-	cmd := wish.SetOrderCases{Order: v.PathValue("id")}
+	cmd := orders.SetOrderCases{Order: v.PathValue("id")}
 	for _, f := range v.PostedFields() {
 		if code, ok := strings.CutPrefix(f.Name, "c:"); ok && v.Typed(f.Name) != v.Typed("had:"+code) {
 			if v.Typed("loose:"+code) != "" && isBareWeight(f.Value) {
 				f.Value += " kg"
 			}
-			cmd.Cases = append(cmd.Cases, wish.ArticleCases{Code: code, Cases: f.Value})
+			cmd.Cases = append(cmd.Cases, orders.ArticleCases{Code: code, Cases: f.Value})
 		}
 	}
 	if v.Typed("article") == "" && v.Typed("cases") != "" {
 		return "", reason.New("order/quantity-alone", v.Typed("cases"))
 	}
 	if v.Typed("article") != "" {
-		cmd.Cases = append(cmd.Cases, wish.ArticleCases{Code: v.Typed("article"), Cases: v.Typed("cases")})
+		cmd.Cases = append(cmd.Cases, orders.ArticleCases{Code: v.Typed("article"), Cases: v.Typed("cases")})
 	}
 	return changeOrder(v, cmd, v.Say("The cases are saved. Send the supplier the new order."))
 }
 
 // isBareWeight reports whether typed is a number of kilograms without its unit.
 func isBareWeight(typed string) bool {
-	_, err := wish.ReadQuantity(order.Article{Per: order.Kilogram}, typed)
+	_, err := orders.ReadQuantity(order.Article{Per: order.Kilogram}, typed)
 	return err == nil && strings.TrimSpace(typed) != "" && !strings.ContainsAny(typed, "gG")
 }
 
@@ -108,7 +108,7 @@ func showEnteredBasket(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 // basketOwner returns the ID under which an order has the goods of the person with an ID, such as their household's.
 func basketOwner(pr *api.Presenter, o api.OrderResponse, id string) string {
 	stored, _ := pr.State.Orders.Orders.Get(o.ID)
-	if owner, err := pr.FindBasketOwner(stored, id); err == nil {
+	if owner, err := orders.FindBasketOwner(pr.View, stored, id); err == nil {
 		return owner.String()
 	}
 	return id
@@ -116,12 +116,12 @@ func basketOwner(pr *api.Presenter, o api.OrderResponse, id string) string {
 
 // enterBasket stays on the basket, which then shows whether the cases cover it.
 func enterBasket(v *kit.Request) (string, error) {
-	cmd := wish.EnterBasket{Order: v.PathValue("id"), Who: v.FormValue("who")}
+	cmd := orders.EnterBasket{Order: v.PathValue("id"), Who: v.FormValue("who")}
 	for _, f := range v.FilledFields("n:") {
-		cmd.Lines = append(cmd.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
+		cmd.Lines = append(cmd.Lines, orders.EnteredLine{Code: f.Name, Count: f.Value})
 	}
 	for i := range newBasketRows {
-		l := wish.EnteredLine{Code: v.Typed("article-" + strconv.Itoa(i)), Count: v.Typed("count-" + strconv.Itoa(i))}
+		l := orders.EnteredLine{Code: v.Typed("article-" + strconv.Itoa(i)), Count: v.Typed("count-" + strconv.Itoa(i))}
 		if l.Code == "" && l.Count != "" {
 			return "", reason.New("order/quantity-alone", l.Count)
 		}
@@ -168,13 +168,13 @@ func showHandOut(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func handOut(v *kit.Request) (string, error) {
-	cmd, code := wish.HandOut{Order: v.PathValue("id")}, v.FormValue("article")
+	cmd, code := orders.HandOut{Order: v.PathValue("id")}, v.FormValue("article")
 	for _, f := range v.FilledFields("g:") {
-		cmd.Portions = append(cmd.Portions, wish.HandedPortion{Code: code, Who: f.Name, Quantity: f.Value})
+		cmd.Portions = append(cmd.Portions, orders.HandedPortion{Code: code, Who: f.Name, Quantity: f.Value})
 	}
 	switch who, count := v.Typed("who"), v.Typed("count"); {
 	case who != "" && count != "":
-		cmd.Portions = append(cmd.Portions, wish.HandedPortion{Code: code, Who: who, Quantity: count})
+		cmd.Portions = append(cmd.Portions, orders.HandedPortion{Code: code, Who: who, Quantity: count})
 	case who != "":
 		return "", reason.New("order/no-quantity", code)
 	case count != "":

@@ -4,7 +4,7 @@ import (
 	"net/url"
 
 	"coop/crdt/rules/order"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -54,15 +54,16 @@ func showOrderArticles(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 }
 
 // postedArticle reads the form for an article. Fields that the form does not have stay as they are.
-func postedArticle(v *kit.Request) wish.ArticleCorrection {
-	return wish.ArticleCorrection{Name: v.Edited("name"), Measure: v.Edited("measure"), Category: v.Edited("category"),
-		Note: v.Edited("note"), Net: v.Edited("net"), Deposit: v.Edited("deposit"), Tax: v.Edited("tax"),
+func postedArticle(v *kit.Request) orders.ArticleCorrection {
+	return orders.ArticleCorrection{Name: v.Edited("name"), Measure: v.Edited("measure"),
+		Category: v.Edited("category"),
+		Note:     v.Edited("note"), Net: v.Edited("net"), Deposit: v.Edited("deposit"), Tax: v.Edited("tax"),
 		Case: v.Edited("case"), Step: v.Edited("step"), Weighed: new(v.Typed("per") == "kg"),
 		WithTax: v.Typed("with-tax") != ""}
 }
 
-func amendmentOf(v *kit.Request, c wish.ArticleCorrection) wish.AmendOrder {
-	return wish.AmendOrder{Order: v.PathValue("id"), Articles: []wish.ArticleCorrection{c}}
+func amendmentOf(v *kit.Request, c orders.ArticleCorrection) orders.AmendOrder {
+	return orders.AmendOrder{Order: v.PathValue("id"), Articles: []orders.ArticleCorrection{c}}
 }
 
 func addOrderArticle(v *kit.Request) (string, error) {
@@ -75,10 +76,10 @@ func addOrderArticle(v *kit.Request) (string, error) {
 }
 
 func addSubstitute(v *kit.Request) (string, error) {
-	return addToDelivery(v, wish.ArticleCorrection{Code: v.Typed("other"), Arrived: v.Typed("count")})
+	return addToDelivery(v, orders.ArticleCorrection{Code: v.Typed("other"), Arrived: v.Typed("count")})
 }
 
-func addToDelivery(v *kit.Request, c wish.ArticleCorrection) (string, error) {
+func addToDelivery(v *kit.Request, c orders.ArticleCorrection) (string, error) {
 	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is added to the delivery. Now hand it out."),
 		orderPath(v)+"/hand-out")
 }
@@ -91,6 +92,6 @@ func correctOrderArticle(v *kit.Request) (string, error) {
 }
 
 func withdrawOrderArticle(v *kit.Request) (string, error) {
-	cmd := wish.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.Query("article")}}
+	cmd := orders.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.Query("article")}}
 	return v.SignAndConfirm(cmd, v.Say("The article is withdrawn."), orderPath(v)+"/articles")
 }

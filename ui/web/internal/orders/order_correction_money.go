@@ -9,7 +9,8 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -32,17 +33,17 @@ type adjustPage struct {
 	Posted  []kit.Field                    // what the review passes on
 }
 
-func adjustmentOf(v *kit.Request) (wish.AdjustOrder, error) {
+func adjustmentOf(v *kit.Request) (orders.AdjustOrder, error) {
 	seen, err := v.OptionalNumber("seen")
-	cmd := wish.AdjustOrder{Order: v.PathValue("id"), Reason: v.Typed("reason"), Seen: new(uint32(seen))}
+	cmd := orders.AdjustOrder{Order: v.PathValue("id"), Reason: v.Typed("reason"), Seen: new(uint32(seen))}
 	for _, f := range v.FilledFields(refundField) {
-		cmd.Refunds = append(cmd.Refunds, wish.MemberAmount{Who: f.Name, Amount: f.Value})
+		cmd.Refunds = append(cmd.Refunds, orders.MemberAmount{Who: f.Name, Amount: f.Value})
 	}
 	for _, f := range v.FilledFields(chargeField) {
-		cmd.Charges = append(cmd.Charges, wish.MemberAmount{Who: f.Name, Amount: f.Value})
+		cmd.Charges = append(cmd.Charges, orders.MemberAmount{Who: f.Name, Amount: f.Value})
 	}
 	if who, amount := v.Typed("who"), v.Typed("amount"); who != "" {
-		cmd.Charges = append(cmd.Charges, wish.MemberAmount{Who: who, Amount: amount})
+		cmd.Charges = append(cmd.Charges, orders.MemberAmount{Who: who, Amount: amount})
 	} else if amount != "" {
 		err = reason.New("order/whose-portion", amount)
 	}
@@ -87,7 +88,7 @@ func showAdjustment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 
 // amountsByArticle returns the fields that refund or charge everyone who got the posted article, or any goods.
 func amountsByArticle(pr *api.Presenter, r *kit.Request) (map[string]string, error) {
-	cmd := wish.AdjustOrder{Order: r.PathValue("id"), Article: r.Typed("article"), RefundEach: r.Typed("each"),
+	cmd := orders.AdjustOrder{Order: r.PathValue("id"), Article: r.Typed("article"), RefundEach: r.Typed("each"),
 		RefundAll: r.Typed("refund-all"), ChargeAll: r.Typed("charge-all")}
 	prefix := refundField
 	if r.Typed("kind") == "charge" || cmd.ChargeAll != "" {
@@ -144,7 +145,7 @@ func showOwed(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // answerDebt executes a command, and returns to the order's page if the form was on one.
-func answerDebt(v *kit.Request, cmd wish.Command, done template.HTML) (string, error) {
+func answerDebt(v *kit.Request, cmd command.Command, done template.HTML) (string, error) {
 	if id, ok := strings.CutPrefix(v.Typed("from"), "/orders/"); ok {
 		return v.SignAndConfirm(cmd, done, "/orders/"+url.PathEscape(id))
 	}
@@ -152,19 +153,19 @@ func answerDebt(v *kit.Request, cmd wish.Command, done template.HTML) (string, e
 }
 
 func acceptDebt(v *kit.Request) (string, error) {
-	return answerDebt(v, wish.AcceptDebt{Debt: v.Typed("debt")}, v.Say("The amount is paid."))
+	return answerDebt(v, orders.AcceptDebt{Debt: v.Typed("debt")}, v.Say("The amount is paid."))
 }
 
 func disputeDebt(v *kit.Request) (string, error) {
-	return answerDebt(v, wish.DisputeDebt{Debt: v.Typed("debt"), Note: v.Typed("note")},
+	return answerDebt(v, orders.DisputeDebt{Debt: v.Typed("debt"), Note: v.Typed("note")},
 		v.Say("You disputed the amount. Nothing is charged, and the buyers are told."))
 }
 
 func waiveDebt(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.WaiveDebt{Debt: v.Typed("debt")}, v.Say("The amount is waived."), owedPath)
+	return v.SignAndConfirm(orders.WaiveDebt{Debt: v.Typed("debt")}, v.Say("The amount is waived."), owedPath)
 }
 
 func renewDebt(v *kit.Request) (string, error) {
-	cmd := wish.RenewDebt{Debt: v.Typed("debt"), Reason: v.Typed("reason"), Amount: v.Typed("amount")}
+	cmd := orders.RenewDebt{Debt: v.Typed("debt"), Reason: v.Typed("reason"), Amount: v.Typed("amount")}
 	return v.SignAndConfirm(cmd, v.Say("The member is asked again."), owedPath)
 }

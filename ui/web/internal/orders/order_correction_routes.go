@@ -2,7 +2,8 @@ package orders
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -53,12 +54,12 @@ var correctionSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.MoneyMenu, Path: owedPath, Label: f.Say("Owed amounts")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		owed := kit.TaskStyle{Tab: kit.MoneyMenu, Heading: f.Say("Owed amounts"), Action: f.Say("Accept or dispute"),
 			Path: kit.FixedPath(owedPath)}
 		disputed := owed
 		disputed.Action = f.Say("Waive or ask again")
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskAnswerDebt: owed, desk.TaskResolveDebt: disputed}
+		return map[view.TaskKind]kit.TaskStyle{orders.TaskAnswerDebt: owed, orders.TaskResolveDebt: disputed}
 	},
 }
 

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -20,15 +20,15 @@ func correctionPages(t *testing.T, ctx context.Context) {
 	at := "/orders/" + id
 	fillMillBaskets(id, house, others[0])
 	webtest.CheckPages(t, ctx, ana, map[string]string{"order-amend": at + "/articles?article=cheese"})
-	house.Does(wish.CloseOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
 	webtest.CheckPages(t, ctx, ana, map[string]string{
 		"order-cases": at + "/cases", "order-enter": at + "/baskets?who=" + house.Whom("Bo"),
 	})
-	house.Does(wish.DeliverOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id})
 	webtest.CheckPages(t, ctx, ana, map[string]string{"order-hand-out": at + "/hand-out?article=flour"})
-	house.Does(wish.SettleOrder{Order: id})
-	house.Does(wish.AdjustOrder{Order: id, Reason: "Crates",
-		Charges: []wish.MemberAmount{{Who: "Ana", Amount: "9"}, {Who: "Bo", Amount: "9"}}})
+	house.Does(orders.SettleOrder{Order: id})
+	house.Does(orders.AdjustOrder{Order: id, Reason: "Crates",
+		Charges: []orders.MemberAmount{{Who: "Ana", Amount: "9"}, {Who: "Bo", Amount: "9"}}})
 	webtest.CheckPages(t, ctx, ana, map[string]string{"order-adjust": at + "/adjust", "order-owed": "/owed"})
 }
 
@@ -50,13 +50,13 @@ func correctionForms(t *testing.T, covered map[string]bool) {
 	f.Send(at+"/articles", "add", "name", "Rye", "net", "2")
 	f.Send(at+"/articles?article=flour", "correct", "net", "1.55")
 	f.Send(at+"/articles?article=rye", "withdraw")
-	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(orders.CloseOrder{Order: id})
 	f.Send(at+"/cases", "cases", "c:flour", "2", "article", "juice", "cases", "3")
 	f.Send(at+"/baskets?who="+bo, "enter", "n:flour", "6")
-	ana.Does(wish.DeliverOrder{Order: id})
+	ana.Does(orders.DeliverOrder{Order: id})
 	f.Send(at+"/articles", "instead", "other", "juice", "count", "1")
 	f.Send(at+"/hand-out?article=juice", "hand-out", "g:"+bo, "3", "who", ana.Whom("Chi"), "count", "1")
-	ana.Does(wish.SettleOrder{Order: id})
+	ana.Does(orders.SettleOrder{Order: id})
 	f.Send(at+"/adjust", "sign", "reason", "Crates", "x:"+ana.Whom("Ana"), "9")
 	f.Send("/owed", "dispute", "debt", oldestDebt(ana))
 	f.Send("/owed", "accept", "debt", oldestDebt(ana))
@@ -89,7 +89,7 @@ func TestCorrectionsAddUpAtEveryStage(t *testing.T) {
 	send(ana, at+"/articles?article=juice", "withdraw")
 	webtest.WantText(t, bo.Get("/news"), `corrected "Wheat flour"`, `withdrew "Apple juice"`)
 
-	house.Does(wish.CloseOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
 	send(ana, at+"/cases", "cases", "c:flour", "2")
 	webtest.WantText(t, ana.Get(at+"/cases"), "For the shelf: 3")
 	webtest.WantText(t, send(ana, at+"/baskets?who="+chiID, "enter", "article-0", "Wheat flour", "count-0", "2"),
@@ -97,12 +97,12 @@ func TestCorrectionsAddUpAtEveryStage(t *testing.T) {
 	webtest.WantText(t, chi.Get("/news"), "changed your basket")
 
 	// Ana 4, Bo 5 and Chi 2 bags leave one. Bo takes it and one of Ana's, and rye came for him too.
-	house.Does(wish.DeliverOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id})
 	webtest.CheckMarked(t, "hand-out", send(ana, at+"/hand-out?article=flour", "hand-out", "g:"+boID, "7"), "g:"+boID)
 	send(ana, at+"/hand-out?article=flour", "hand-out", "g:"+boID, "7", "g:"+house.Whom("Ana"), "3")
 	send(ana, at+"/articles", "add", "name", "Rye <b>", "code", "rye", "net", "2", "arrived", "2")
 	send(ana, at+"/hand-out?article=rye", "hand-out", "who", boID, "count", "1")
-	house.Refuses(wish.DeliverOrder{Order: id}, "order/handed-out")
+	house.Refuses(orders.DeliverOrder{Order: id}, "order/handed-out")
 
 	// Bo signed (7.50 + 7.00) × 1.2 = 17.40, and got 11.20 + 7.00 + 2.00.
 	review := ana.Get(at + "/review")

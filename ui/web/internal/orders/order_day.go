@@ -8,7 +8,8 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
+	"coop/node/service/debts"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -34,7 +35,7 @@ type dayOrder struct {
 	Email        string // see [orderEmail]
 	HasRecipient bool   // whether that has one
 	Cost         string
-	IsEmpty      bool // see [desk.NobodyOrdered]
+	IsEmpty      bool // see [orders.NobodyOrdered]
 	NeedsInvoice bool
 	TaxRates     string // those of the delivery, with which its invoice starts
 }
@@ -101,21 +102,21 @@ func comingDays(pr *api.Presenter) (days []comingDay) {
 	if !pr.State.People.MayBuy(pr.Me) {
 		return nil
 	}
-	orders, listed := &pr.State.Orders, map[record.ID]bool{}
-	active := slices.SortedFunc(orders.Active(), func(a, b order.Order) int {
-		return cmp.Or(cmp.Compare(orders.CollectedAt(a), orders.CollectedAt(b)), cmp.Compare(a.Status, b.Status),
+	book, listed := &pr.State.Orders, map[record.ID]bool{}
+	active := slices.SortedFunc(book.Active(), func(a, b order.Order) int {
+		return cmp.Or(cmp.Compare(book.CollectedAt(a), book.CollectedAt(b)), cmp.Compare(a.Status, b.Status),
 			cmp.Compare(a.Number, b.Number))
 	})
 	for _, o := range active {
 		terms, _ := pr.OrderTerms(o.ID.String()) // it exists
-		if orders.SellsOwn(o) {
+		if book.SellsOwn(o) {
 			days = append(days, comingDay{terms, []string{o.Title}})
 		} else if hasDay(terms) && !listed[o.ID] {
 			day := comingDay{Order: terms}
-			for _, other := range pr.SameDay(o) {
+			for _, other := range orders.SameDay(pr.View, o) {
 				day.Names, listed[other.ID] = append(day.Names, supplierName(pr, other)), true
 			}
-			if place := desk.PickupPlace(&pr.State.Acts, o); place != "" {
+			if place := orders.PickupPlace(&pr.State.Acts, o); place != "" {
 				day.Names = append(day.Names, place)
 			}
 			days = append(days, day)
@@ -133,8 +134,8 @@ func showSupplyDay(pr *api.Presenter, r *kit.Request, first order.Order) (out ki
 	if terms, err := pr.OrderTerms(first.ID.String()); err != nil || !hasDay(terms) {
 		return kit.Page{Redirect: orderPath(r)}, err
 	}
-	d := supplyDayPage{Place: desk.PickupPlace(&pr.State.Acts, first), HasTax: pr.State.Invoices.Tax().From != 0}
-	stored := pr.SameDay(first)
+	d := supplyDayPage{Place: orders.PickupPlace(&pr.State.Acts, first), HasTax: pr.State.Invoices.Tax().From != 0}
+	stored := orders.SameDay(pr.View, first)
 	all := make([]api.OrderResponse, len(stored))
 	for i, o := range stored {
 		if all[i], err = api.OrderRoute.Answer(pr, api.OrderRequest{ID: o.ID.String(), Members: true}); err != nil {
@@ -142,7 +143,7 @@ func showSupplyDay(pr *api.Presenter, r *kit.Request, first order.Order) (out ki
 		}
 		part := dayOrder{deliveryPage: newDeliveryPage(pr, all[i]), Name: supplierName(pr, o)}
 		part.Prefix = o.ID.String() + ":"
-		part.IsEmpty = desk.NobodyOrdered(o) && !pr.State.Orders.SellsOwn(o)
+		part.IsEmpty = orders.NobodyOrdered(o) && !pr.State.Orders.SellsOwn(o)
 		if o.Status == order.Closed {
 			part.Email = orderEmail(pr, r, all[i])
 			part.HasRecipient = supplierEmail(pr, all[i].Order) != ""
@@ -178,16 +179,16 @@ func (d *supplyDayPage) format(pr *api.Presenter, n int64) string {
 
 // addMargin compares what members and customers are charged with what the suppliers get. It leaves out what customers
 // take from the shelf or from other days, because the cost of that is not among these orders.
-func (d *supplyDayPage) addMargin(pr *api.Presenter, orders []order.Order) {
+func (d *supplyDayPage) addMargin(pr *api.Presenter, list []order.Order) {
 	var sales, cost int64
 	included := map[record.ID]bool{}
-	for i, o := range orders {
-		s := desk.SummarizeOrder(&pr.State.Acts, o)
+	for i, o := range list {
+		s := orders.SummarizeOrder(&pr.State.Acts, o)
 		sales, cost, included[o.ID] = sales+s.Members, cost+s.Supplier, true
 		d.Orders[i].Cost, d.Orders[i].NeedsInvoice = d.format(pr, s.Supplier),
 			!s.Invoiced && s.Estimate > 0 && o.Supplier != record.ID{}
 		if d.HasTax && d.Orders[i].NeedsInvoice {
-			d.Orders[i].TaxRates = desk.DeliveryRates(pr.State, o)
+			d.Orders[i].TaxRates = orders.DeliveryRates(pr.State, o)
 		}
 	}
 	for _, c := range d.Customers {
@@ -208,16 +209,16 @@ func (d *supplyDayPage) addMargin(pr *api.Presenter, orders []order.Order) {
 
 // trySettling finds out whether settling now would be a cost of the buyer's, and which payments would lower that.
 // A customer's payment covers a supplier only if it is booked before the settlement.
-func (d *supplyDayPage) trySettling(pr *api.Presenter, orders []order.Order) {
+func (d *supplyDayPage) trySettling(pr *api.Presenter, list []order.Order) {
 	trial, me := pr.Coop.Trial(pr.Device), ledger.AccountKey{Unit: d.Order.Unit, Owner: pr.Me.ID}
-	for _, o := range orders {
+	for _, o := range list {
 		if o.Status == order.Delivered {
 			body := record.MarshalFields(trial.Acts().Orders.Allocate(o).Settlement(o))
 			if trial.Apply(trial.NextID(), order.KindSettle, body) != nil {
 				return // settling gives the reason
 			}
 		}
-		if held := desk.HeldFromSupplier(trial.Acts(), o); held != nil {
+		if held := orders.HeldFromSupplier(trial.Acts(), o); held != nil {
 			d.Held = append(d.Held, pr.Error(held))
 		}
 	}
@@ -228,7 +229,7 @@ func (d *supplyDayPage) trySettling(pr *api.Presenter, orders []order.Order) {
 	var unconfirmed, unpaid int64
 	for _, c := range d.Customers {
 		x, _ := pr.State.Sales.Sales.Get(c.ID)
-		due := desk.StillDue(pr.State, x)
+		due := debts.StillDue(pr.State, x)
 		unconfirmed, unpaid = unconfirmed+max(0, x.Due()-due), unpaid+max(0, due)
 	}
 	d.Unconfirmed, d.Unpaid = d.format(pr, unconfirmed), d.format(pr, unpaid)

@@ -3,7 +3,7 @@ package orders
 import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -15,16 +15,16 @@ func postedOrders(v *kit.Request) []string {
 }
 
 func closeOrders(v *kit.Request) (string, error) {
-	var cmd wish.AdvanceOrders
+	var cmd orders.AdvanceOrders
 	for _, id := range postedOrders(v) {
-		cmd.Close = append(cmd.Close, wish.CloseOrder{Order: id})
+		cmd.Close = append(cmd.Close, orders.CloseOrder{Order: id})
 	}
 	return v.Sign(cmd)
 }
 
 // receiveOrders records the deliveries of the suppliers that are ticked.
 func receiveOrders(v *kit.Request) (string, error) {
-	var cmd wish.AdvanceOrders
+	var cmd orders.AdvanceOrders
 	for _, id := range postedOrders(v) {
 		cmd.Deliver = append(cmd.Deliver, postedDelivery(v, id, id+":"))
 	}
@@ -44,7 +44,7 @@ func receiveOrders(v *kit.Request) (string, error) {
 // reweighOrder records the weights that were filled in for a settled order.
 func reweighOrder(v *kit.Request) (string, error) {
 	id := v.Typed("order")
-	cmd := wish.ReweighOrder{Order: id, Weights: postedDelivery(v, id, id+":").Weights}
+	cmd := orders.ReweighOrder{Order: id, Weights: postedDelivery(v, id, id+":").Weights}
 	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
@@ -53,7 +53,7 @@ func reweighOrder(v *kit.Request) (string, error) {
 
 // settleOrders settles a day. If invoices were typed it only enters those, because they can change the amounts.
 func settleOrders(v *kit.Request) (string, error) {
-	var invoices, settlements wish.AdvanceOrders
+	var invoices, settlements orders.AdvanceOrders
 	for _, id := range postedOrders(v) {
 		if cmd, typed := postedInvoice(v, id, ":"+id); typed {
 			invoices.Invoices = append(invoices.Invoices, cmd)

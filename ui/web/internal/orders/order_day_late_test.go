@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -26,23 +26,23 @@ func TestLateSupplierIsHandedOverAndChargedSeparately(t *testing.T) {
 	b.press("receive", url.Values{"order": {c.bees}})
 	webtest.WantText(t, b.page, "1 × Honey", "From members’ accounts: €37.50")
 	webtest.WantNoText(t, b.page, "1 × Veg box")
-	c.bo.Does(wish.SettleOrder{Order: c.farm})
+	c.bo.Does(orders.SettleOrder{Order: c.farm})
 	webtest.WantText(t, b.Get(c.day), "From members’ accounts: €12.50")
 }
 
 func TestPagesFollowTheSuppliersInvoices(t *testing.T) {
 	tier.Long(t)
 	c := newHub(t)
-	next := c.bo.Does(wish.OpenNextOrder{Order: c.farm}).String()
+	next := c.bo.Does(orders.OpenNextOrder{Order: c.farm}).String()
 	for _, id := range []string{c.farm, next} {
 		c.sync(c.bo, c.chi)
 		c.fill(c.chi, id, "1")
 		c.sync(c.bo)
-		c.bo.Does(wish.CloseOrder{Order: id})
-		c.bo.Does(wish.DeliverOrder{Order: id})
-		c.bo.Does(wish.SettleOrder{Order: id})
+		c.bo.Does(orders.CloseOrder{Order: id})
+		c.bo.Does(orders.DeliverOrder{Order: id})
+		c.bo.Does(orders.SettleOrder{Order: id})
 	}
-	typo := wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: c.farm}}, Total: new("32")}
+	typo := orders.EnterInvoice{Orders: []orders.InvoicedOrder{{Order: c.farm}}, Total: new("32")}
 	id := c.bo.Does(typo)
 	c.sync(c.bo)
 	ana := c.atHome(c.ana)

@@ -17,8 +17,9 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/customer"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -40,12 +41,12 @@ type hub struct {
 func newHub(t *testing.T) hub {
 	c := hub{bakeryWeeks: newBakery(t)}
 	for _, o := range c.days() {
-		c.bo.Does(wish.CancelOrder{Order: o.ID.String(), Later: true})
+		c.bo.Does(orders.CancelOrder{Order: o.ID.String(), Later: true})
 	}
-	c.bo.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(hubList)})
+	c.bo.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(hubList)})
 	open := func(supplier string) string {
 		in := func(hours time.Duration) string { return c.bo.Now().Add(hours * time.Hour).Format("2006-01-02 15:00") }
-		return c.bo.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: supplier}, Markup: "25",
+		return c.bo.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: supplier}, Markup: "25",
 			Closes: in(24), Pickup: in(48), Repeat: true, ByPickup: true}).String()
 	}
 	c.farm, c.dairy, c.bees = open("Root Farm"), open("Village Dairy"), open("Hill & Dale")
@@ -57,12 +58,12 @@ func newHub(t *testing.T) hub {
 
 // request orders a veg box, 500 g of cheese and two jars of honey, for 62.50.
 func (c hub) request(name string) customer.Receipt {
-	r := desk.Request{Receipt: rand.Text(), Customer: desk.Customer{Name: name, Contact: "c@example.org"}}
+	r := view.Request{Receipt: rand.Text(), Customer: view.Customer{Name: name, Contact: "c@example.org"}}
 	var sealed []customer.Envelope
 	c.view(func(pr *api.Presenter) {
-		for _, p := range desk.PublicProducts(pr.State, pr.Now) {
+		for _, p := range sales.PublicProducts(pr.State, pr.Now) {
 			quantity := map[string]int64{"Veg box": 1, "Cheddar": 500, "Honey": 2}[p.Title]
-			r.Items = append(r.Items, desk.SaleItem{Product: p.CartKey, Quantity: quantity})
+			r.Items = append(r.Items, view.SaleItem{Product: p.CartKey, Quantity: quantity})
 		}
 		sealed, _ = customer.Seal(pr.View, r)
 	})
@@ -71,13 +72,13 @@ func (c hub) request(name string) customer.Receipt {
 }
 
 func (c hub) fill(h *nodetest.House, id, count string) {
-	h.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "1", Count: count}}})
+	h.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "1", Count: count}}})
 	c.sync(h)
 }
 
 func (c hub) awaitPickup() {
 	c.wait(48 * time.Hour)
-	c.ana.Await("the deadline", func(v *desk.View) bool {
+	c.ana.Await("the deadline", func(v *view.View) bool {
 		due := func(o order.Order) bool { return o.Status == order.Open && o.ClosesAt < c.ana.Now().UnixMilli() }
 		return !slices.ContainsFunc(slices.Collect(v.State.Orders.Active()), due)
 	})
@@ -112,7 +113,7 @@ func (b *baker) sendEmails() (texts string) {
 func TestHubRunsADayInTenClicks(t *testing.T) {
 	tier.Long(t)
 	c := newHub(t)
-	c.bo.Does(wish.SetSupplierNote{Supplier: "Root Farm", Note: "Customer 4711 & back door"})
+	c.bo.Does(orders.SetSupplierNote{Supplier: "Root Farm", Note: "Customer 4711 & back door"})
 	requests := []customer.Receipt{c.request("Zoë"), c.request("José"), c.request("Ivy"), c.request("Kim")}
 	webtest.WantNoText(t, c.atHome(c.bo).page, "basket")
 	c.awaitPickup()
@@ -147,7 +148,7 @@ func TestHubRunsADayInTenClicks(t *testing.T) {
 
 	c.sync(c.bo)
 	second := c.atHome(c.ana)
-	second.follow("/books/bank/" + desk.CashBoxes(c.ana.See().State, "euro")[0].ID.String())
+	second.follow("/books/bank/" + sales.CashBoxes(c.ana.See().State, "euro")[0].ID.String())
 	second.press("confirm", nil)
 	c.sync(c.bo)
 	b.page = b.Get(c.day) // the page updates itself
@@ -168,7 +169,7 @@ func TestHubRunsADayInTenClicks(t *testing.T) {
 		t.Errorf("the day used the allowance: %+v", cost)
 	}
 	webtest.WantNoText(t, second.Get("/"), "€80.00", "ransfers to make")
-	c.bo.Does(wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: c.farm}}, Total: new("80")})
+	c.bo.Does(orders.EnterInvoice{Orders: []orders.InvoicedOrder{{Order: c.farm}}, Total: new("80")})
 	c.sync(c.bo)
 	webtest.WantText(t, second.Get("/"), "€80.00")
 }
@@ -177,7 +178,7 @@ func TestHubRunsADayInTenClicks(t *testing.T) {
 func TestBuyersWeekIsShort(t *testing.T) {
 	tier.Long(t)
 	c := newHub(t)
-	c.bo.Does(wish.CancelOrder{Order: c.farm, Later: true})
+	c.bo.Does(orders.CancelOrder{Order: c.farm, Later: true})
 	b := c.atHome(c.bo)
 	b.page, b.clicks = b.Get("/suppliers"), 2 // through Manage
 	for name, row := range map[string]string{"Village Dairy": "Cheddar,16.00,kg", "Hill & Dale": "Honey,8.00,jar"} {
@@ -216,10 +217,10 @@ func TestBuyersWeekIsShort(t *testing.T) {
 
 // orderDairy has Chi order 200 g of Cheddar, 400 g of a cheese that is priced by 100 g, and twelve yoghurts.
 func (c hub) orderDairy() {
-	c.bo.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price,unit,case\n" +
+	c.bo.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price,unit,case\n" +
 		"Village Dairy,1,Cheddar,20.00,kg,\nVillage Dairy,2,Brie,2.00,100 g,\nVillage Dairy,3,Yoghurt,0.40,pot,6\n")})
 	c.sync(c.bo, c.chi)
-	c.chi.Does(wish.FillBasket{Order: c.dairy, Lines: []wish.BasketLine{
+	c.chi.Does(orders.FillBasket{Order: c.dairy, Lines: []orders.BasketLine{
 		{Code: "1", Count: "0.2"}, {Code: "2", Count: "4"}, {Code: "3", Count: "12"},
 	}})
 	c.sync(c.chi)
@@ -289,9 +290,9 @@ func TestWeightsAreEnteredAndCorrectedAfterSettling(t *testing.T) {
 	}
 
 	// A refund gives back what was paid in the end.
-	c.bo.Does(wish.RefundOrder{Order: c.dairy, Who: "Chi", Code: "2", Count: "4"})
+	c.bo.Does(orders.RefundOrder{Order: c.dairy, Who: "Chi", Code: "2", Count: "4"})
 	wantPaid(3350 - 950)
-	again := wish.ReweighOrder{Order: c.dairy, Weights: []wish.PortionWeight{{Code: "2", Who: "Chi", Weight: "0.4"}}}
+	again := orders.ReweighOrder{Order: c.dairy, Weights: []orders.PortionWeight{{Code: "2", Who: "Chi", Weight: "0.4"}}}
 	c.bo.Refuses(again, "order/reweigh-refunded")
 }
 
@@ -314,10 +315,10 @@ func TestOrderEmailHasItsRecipientAndItsCases(t *testing.T) {
 	c := newDairyDay(t)
 	b := c.atHome(c.bo)
 	webtest.WantText(t, b.Get(c.day), "Add their email address: Village Dairy")
-	c.bo.Refuses(wish.SetSupplierNote{Supplier: "Village Dairy", Email: new("the dairy")}, "supplier/email")
+	c.bo.Refuses(orders.SetSupplierNote{Supplier: "Village Dairy", Email: new("the dairy")}, "supplier/email")
 	dairy := order.SupplierID(c.bo.See().State.People.Coop, "Village Dairy")
 	b.Post("/suppliers/"+dairy.String(), "do", "note", "email", "orders@dairy.example")
-	c.bo.Does(wish.SetSupplierNote{Supplier: "Village Dairy", Note: "Back door"}) // the address stays
+	c.bo.Does(orders.SetSupplierNote{Supplier: "Village Dairy", Note: "Back door"}) // the address stays
 	c.view(func(pr *api.Presenter) {
 		if got, _ := api.CatalogueRoute.Answer(pr, api.CatalogueRequest{Supplier: "Village Dairy"}); got.Supplier.Email != "orders@dairy.example" {
 			t.Errorf("the API gives the address %q", got.Supplier.Email)
@@ -357,10 +358,10 @@ func TestDayIsSignedWholeOrNotAtAll(t *testing.T) {
 	webtest.WantText(t, b.page, "Village Dairy has delivered") // it is still asked for
 	b.press("hand-over", nil, "member", webtest.IDOf(c.chi))
 	b.press("undo", nil, "member", webtest.IDOf(c.chi))
-	c.bo.Does(wish.DeliverOrder{Order: c.bees, Add: true, Arrivals: []wish.ArticleArrival{{Code: "1", Quantity: "0"}}})
+	c.bo.Does(orders.DeliverOrder{Order: c.bees, Add: true, Arrivals: []orders.ArticleArrival{{Code: "1", Quantity: "0"}}})
 	refused("settle")
 	c.sync(c.bo, c.chi)
-	if _, err := c.chi.Do(t.Context(), wish.AdvanceOrders{Settle: []wish.SettleOrder{{Order: c.farm}}}); err == nil {
+	if _, err := c.chi.Do(t.Context(), orders.AdvanceOrders{Settle: []orders.SettleOrder{{Order: c.farm}}}); err == nil {
 		t.Error("a member who is no buyer has settled an order")
 	}
 }
@@ -378,8 +379,8 @@ func TestDocumentsHaveTheNoteAndTheDeliveryCharge(t *testing.T) {
 	if c.catchUp(c.bo); !strings.Contains(c.emails[len(c.emails)-1].Body, "Delivery charge: €3.00") {
 		t.Errorf("the emails are %v", c.emails)
 	}
-	c.bo.Does(wish.SetSupplierNote{Supplier: "Root Farm", Note: "=4711"})
-	c.bo.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(strings.ReplaceAll(hubList, "20.00", "21.00"))})
+	c.bo.Does(orders.SetSupplierNote{Supplier: "Root Farm", Note: "=4711"})
+	c.bo.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(strings.ReplaceAll(hubList, "20.00", "21.00"))})
 	webtest.WantText(t, b.Get("/orders/"+c.farm+"/lists"), "=4711")
 	if file := b.Get("/orders/" + c.farm + "/lists?save=csv"); !strings.Contains(file, ",'=4711") {
 		t.Errorf("the supplier's file is\n%s", file)
@@ -388,7 +389,7 @@ func TestDocumentsHaveTheNoteAndTheDeliveryCharge(t *testing.T) {
 
 func TestRepeatingOrderGoesByItsPickupDay(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	ana.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(hubList)})
+	ana.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(hubList)})
 	day := func(n int) string { return ana.Now().AddDate(0, 0, n).Format(time.DateOnly) }
 	want := func(pickup int) {
 		t.Helper()
@@ -407,12 +408,12 @@ func TestRepeatingOrderGoesByItsPickupDay(t *testing.T) {
 	b.page = b.Get("/orders/new?supplier=Root+Farm")
 	b.press("open", nil, "closes", day(3)+"T12:00", "pickup", day(5)+"T17:00", "repeat", "1")
 	want(5)
-	ana.Does(wish.OpenNextOrder{Order: webtest.LatestOrder(ana).ID.String()})
+	ana.Does(orders.OpenNextOrder{Order: webtest.LatestOrder(ana).ID.String()})
 	want(12)
 	edit("pickup", day(10)+"T17:00") // the closing day
 	want(10)
 
-	ana.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Root Farm"}, Repeat: true,
+	ana.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Root Farm"}, Repeat: true,
 		Closes: day(3) + " 12:00", Pickup: day(4) + " 17:00"})
 	edit() // a series from a script, or an earlier release
 	want(4)
@@ -431,8 +432,8 @@ func hubForms(t *testing.T, covered map[string]bool) {
 	f.Send(c.day, "settle")
 
 	c = newDairyDay(t)
-	c.bo.Does(wish.DeliverOrder{Order: c.dairy})
-	c.bo.Does(wish.SettleOrder{Order: c.dairy})
+	c.bo.Does(orders.DeliverOrder{Order: c.dairy})
+	c.bo.Does(orders.SettleOrder{Order: c.dairy})
 	f.User = webtest.OpenAsMember(t, c.bo)
 	f.Send(c.day, "reweigh", "w:"+c.dairy+":"+webtest.IDOf(c.chi)+":1", "0.25")
 }
@@ -457,10 +458,10 @@ func hubPages(t *testing.T, ctx context.Context) {
 
 func TestOrderWithoutBasketsWaitsForNoDelivery(t *testing.T) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	file := wish.SupplierFile{Supplier: "Farm", File: []byte("code,name,price\nrye,Rye,2 euro\n")}
+	file := orders.SupplierFile{Supplier: "Farm", File: []byte("code,name,price\nrye,Rye,2 euro\n")}
 	pickup := house.Now().AddDate(0, 0, 2).Format("2006-01-02 15:04")
-	id := house.Does(wish.OpenOrder{SupplierFile: file, Title: "Flour", Pickup: pickup}).String()
-	house.Does(wish.CloseOrder{Order: id})
+	id := house.Does(orders.OpenOrder{SupplierFile: file, Title: "Flour", Pickup: pickup}).String()
+	house.Does(orders.CloseOrder{Order: id})
 	ana := webtest.OpenAsMember(t, house)
 	webtest.WantText(t, ana.Get("/"), "Nobody has ordered from")
 	day := ana.Get("/sales/day/" + id)

@@ -4,7 +4,7 @@ import (
 	"net/url"
 
 	"coop/crdt/rules/order"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -19,8 +19,8 @@ type detailsPage struct {
 }
 
 // describedArticle returns the command for the article in the address. The shelf's page has no supplier in its path.
-func describedArticle(v *kit.Request) (cmd wish.DescribeArticle, back string) {
-	cmd = wish.DescribeArticle{Supplier: v.PathValue("id"), Article: v.Query("article")}
+func describedArticle(v *kit.Request) (cmd orders.DescribeArticle, back string) {
+	cmd = orders.DescribeArticle{Supplier: v.PathValue("id"), Article: v.Query("article")}
 	if cmd.Supplier == "" {
 		return cmd, "/shop/stock?item=" + url.QueryEscape(cmd.Article)
 	}
@@ -59,5 +59,5 @@ func saveDetails(v *kit.Request) (string, error) {
 }
 
 func setOwnGoods(v *kit.Request) (string, error) {
-	return v.Sign(wish.SetOwnGoods{Supplier: v.PathValue("id"), Own: v.Typed("own") != ""})
+	return v.Sign(orders.SetOwnGoods{Supplier: v.PathValue("id"), Own: v.Typed("own") != ""})
 }

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -33,10 +33,10 @@ func showEmpties(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := emptiesPage{People: pr.Customers()}
 	if i := slices.IndexFunc(d.People, func(w api.Who) bool { return w.ID.String() == r.FormValue("who") }); i >= 0 {
 		d.Member = &d.People[i]
-		for _, e := range pr.EmptiesOf(d.Member.ID) {
+		for _, e := range orders.EmptiesOf(pr.View, d.Member.ID) {
 			d.add(e.Article.Name, e.Left())
 		}
-		for _, e := range pr.ShelfEmptiesOf(d.Member.ID) {
+		for _, e := range orders.ShelfEmptiesOf(pr.View, d.Member.ID) {
 			d.add(e.Article.Name, e.Refund.Empties)
 		}
 	}
@@ -55,9 +55,9 @@ func (d *emptiesPage) add(name string, count int64) {
 func (r emptiesRow) Count() string { return strconv.FormatInt(r.Left, 10) }
 
 func returnEmpties(v *kit.Request) (string, error) {
-	cmd := wish.ReturnEmpties{Who: v.FormValue("who")}
+	cmd := orders.ReturnEmpties{Who: v.FormValue("who")}
 	for _, f := range v.FilledFields(countField) {
-		cmd.Lines = append(cmd.Lines, wish.EnteredLine{Code: f.Name, Count: f.Value})
+		cmd.Lines = append(cmd.Lines, orders.EnteredLine{Code: f.Name, Count: f.Value})
 	}
 	return v.SignAndConfirm(cmd, v.Say("The refund is recorded."), emptiesPath)
 }

@@ -8,8 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -66,37 +65,37 @@ func showOrderReview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 	d.HasTax = pr.State.Invoices.Tax().From != 0
 	if d.HasTax && d.Summary != nil {
 		stored, _ := pr.State.Orders.Orders.Get(o.ID)
-		d.TaxRates = desk.DeliveryRates(pr.State, stored)
+		d.TaxRates = orders.DeliveryRates(pr.State, stored)
 	}
 	return kit.Page{Template: "order-review", Title: "Review {0}", TitleArg: o.Title, Data: d, Redirect: to,
 		Style: orderStyle}, err
 }
 
 func closeOrder(v *kit.Request) (string, error) {
-	return changeOrder(v, wish.CloseOrder{Order: v.PathValue("id")}, v.Say("The order is closed."))
+	return changeOrder(v, orders.CloseOrder{Order: v.PathValue("id")}, v.Say("The order is closed."))
 }
 
 func cancelOrder(v *kit.Request) (string, error) {
-	return changeOrder(v, wish.CancelOrder{Order: v.PathValue("id"), Later: v.Typed("scope") == "all"},
+	return changeOrder(v, orders.CancelOrder{Order: v.PathValue("id"), Later: v.Typed("scope") == "all"},
 		v.Say("The order is cancelled. Nobody is charged."))
 }
 
 func changeOrderPrice(v *kit.Request) (string, error) {
-	prices := []wish.ArticlePrice{{Code: v.Typed("article"), Net: v.Typed("amount")}}
-	return changeOrder(v, wish.ChangeOrderPrices{Order: v.PathValue("id"), Prices: prices},
+	prices := []orders.ArticlePrice{{Code: v.Typed("article"), Net: v.Typed("amount")}}
+	return changeOrder(v, orders.ChangeOrderPrices{Order: v.PathValue("id"), Prices: prices},
 		v.Say("The price is changed."))
 }
 
 // postedInvoice returns an invoice that is only for an order's goods, from the fields whose names end with suffix.
-func postedInvoice(v *kit.Request, id, suffix string) (cmd wish.EnterInvoice, typed bool) {
+func postedInvoice(v *kit.Request, id, suffix string) (cmd orders.EnterInvoice, typed bool) {
 	total, number := v.Typed("amount"+suffix), v.Typed("number"+suffix)
-	return wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: id}}, Total: &total, Number: &number,
+	return orders.EnterInvoice{Orders: []orders.InvoicedOrder{{Order: id}}, Total: &total, Number: &number,
 		Tax: v.Edited("tax" + suffix)}, total+number != ""
 }
 
 // postedSettlement is like [postedInvoice], for the totals that the user has reviewed.
-func postedSettlement(v *kit.Request, id, suffix string) wish.SettleOrder {
-	return wish.SettleOrder{Order: id, Charged: v.Typed("charged" + suffix), Gross: v.Typed("gross" + suffix),
+func postedSettlement(v *kit.Request, id, suffix string) orders.SettleOrder {
+	return orders.SettleOrder{Order: id, Charged: v.Typed("charged" + suffix), Gross: v.Typed("gross" + suffix),
 		Owed: v.Typed("owed" + suffix), Invoiced: v.Typed("invoiced" + suffix)}
 }
 
@@ -196,11 +195,11 @@ func showDelivery(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // postedDelivery has the fields that were filled in, and leaves the others as they are. See [deliveryPage.Prefix].
-func postedDelivery(v *kit.Request, id, prefix string) wish.DeliverOrder {
-	cmd := wish.DeliverOrder{Order: id, Add: true, Portioned: v.Typed(prefix+"portioned") != ""}
+func postedDelivery(v *kit.Request, id, prefix string) orders.DeliverOrder {
+	cmd := orders.DeliverOrder{Order: id, Add: true, Portioned: v.Typed(prefix+"portioned") != ""}
 	for _, f := range v.PostedFields() {
 		code, ok := strings.CutPrefix(f.Name, arrivedField+prefix)
-		arrival := wish.ArticleArrival{Code: code, Quantity: v.Typed(f.Name),
+		arrival := orders.ArticleArrival{Code: code, Quantity: v.Typed(f.Name),
 			Net: v.Typed(invoicedField + prefix + code), WithTax: v.Typed("with-tax:"+prefix+code) != ""}
 		if ok && arrival.Quantity+arrival.Net != "" {
 			cmd.Arrivals = append(cmd.Arrivals, arrival)
@@ -208,7 +207,7 @@ func postedDelivery(v *kit.Request, id, prefix string) wish.DeliverOrder {
 	}
 	for _, f := range v.FilledFields(weightField + prefix) {
 		who, code, _ := strings.Cut(f.Name, ":")
-		cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: code, Who: who, Weight: f.Value})
+		cmd.Weights = append(cmd.Weights, orders.PortionWeight{Code: code, Who: who, Weight: f.Value})
 	}
 	return cmd
 }
@@ -219,7 +218,7 @@ func deliverOrder(v *kit.Request) (string, error) {
 }
 
 // saveDelivery signs w once the user has confirmed any unusually large values in it.
-func saveDelivery(v *kit.Request, cmd wish.DeliverOrder, done template.HTML) (string, error) {
+func saveDelivery(v *kit.Request, cmd orders.DeliverOrder, done template.HTML) (string, error) {
 	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
@@ -231,10 +230,10 @@ func saveDelivery(v *kit.Request, cmd wish.DeliverOrder, done template.HTML) (st
 
 // weighPortions records the weights that the user changed, so that several people can weigh at once.
 func weighPortions(v *kit.Request) (string, error) {
-	cmd := wish.DeliverOrder{Order: v.PathValue("id"), Add: true, Portioned: v.Typed("portioned") != ""}
+	cmd := orders.DeliverOrder{Order: v.PathValue("id"), Add: true, Portioned: v.Typed("portioned") != ""}
 	for _, f := range v.PostedFields() {
 		if who, ok := strings.CutPrefix(f.Name, weightField); ok && v.Edited(f.Name) != nil {
-			cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
+			cmd.Weights = append(cmd.Weights, orders.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
 		}
 	}
 	next, err := saveDelivery(v, cmd, v.Say("The weights are saved."))
@@ -242,7 +241,7 @@ func weighPortions(v *kit.Request) (string, error) {
 		return next, err
 	}
 	err = v.ReadView(func(at *api.Presenter) error {
-		o, err := desk.FindOrder(at.State, cmd.Order)
+		o, err := orders.FindOrder(at.State, cmd.Order)
 		if err == nil && at.State.Orders.SellsOwn(o) {
 			next = dayPath + cmd.Order
 		}
@@ -260,8 +259,8 @@ type orderRefundPage struct {
 	SetOff string // the part of Amount that lowers what the member owes, or empty
 }
 
-func refundOf(v *kit.Request) wish.RefundOrder {
-	return wish.RefundOrder{Order: v.PathValue("id"), Who: v.FormValue("who"), Code: v.Typed("article"),
+func refundOf(v *kit.Request) orders.RefundOrder {
+	return orders.RefundOrder{Order: v.PathValue("id"), Who: v.FormValue("who"), Code: v.Typed("article"),
 		Count: v.Typed("count"), Empties: v.Typed("kind") == "empties"}
 }
 

@@ -3,7 +3,8 @@ package orders
 import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -47,26 +48,26 @@ var orderSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/orders", Label: f.Say("Orders")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		heading := f.Say("Orders")
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskCheckBasket: {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Check your basket")},
-			desk.TaskFillBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Fill your basket")},
-			desk.TaskLateBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order")},
-			desk.TaskDeliverOrder: {
+		return map[view.TaskKind]kit.TaskStyle{
+			orders.TaskCheckBasket: {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Check your basket")},
+			orders.TaskFillBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Fill your basket")},
+			orders.TaskLateBasket:  {Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order")},
+			orders.TaskDeliverOrder: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("View order"), Suffix: nextStep,
 			},
-			desk.TaskOrderMinimum: {
+			orders.TaskOrderMinimum: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Edit or reopen"), Suffix: "/edit",
 			},
-			desk.TaskNextOrder: {
+			orders.TaskNextOrder: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Open the next order"), Suffix: "/edit",
 			},
-			desk.TaskTimeZone: {
+			orders.TaskTimeZone: {
 				Heading: heading, Action: f.Say("Propose a time zone"),
 				Path: kit.FixedPath("/decisions/new?what=bylaw&clause=" + member.TimeZone),
 			},
-			desk.TaskSettleOrder: {
+			orders.TaskSettleOrder: {
 				Tab: kit.OffersMenu, Heading: heading, Action: f.Say("Review and settle"), Suffix: nextStep,
 			},
 		}

@@ -11,8 +11,9 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -21,9 +22,9 @@ import (
 func settleMillOrder(ana, bo *nodetest.House) (flour, oil string) {
 	id := webtest.OpenMillOrder(webtest.MillList, ana, bo)
 	fillMillBaskets(id, ana, bo)
-	ana.Does(wish.CloseOrder{Order: id})
-	ana.Does(wish.DeliverOrder{Order: id})
-	ana.Does(wish.SettleOrder{Order: id})
+	ana.Does(orders.CloseOrder{Order: id})
+	ana.Does(orders.DeliverOrder{Order: id})
+	ana.Does(orders.SettleOrder{Order: id})
 	webtest.StockShelf(ana)
 	mill, _ := millCatalogue(ana)
 	return "/suppliers/" + mill + "/details?article=flour", "/shop/details?article=oil"
@@ -48,10 +49,10 @@ func seriesForms(t *testing.T, covered map[string]bool) {
 	f.Send("/suppliers/"+mill, "own")
 	id, day := openWeeklyOrder(ana, others[0])
 	fillMillBaskets(id, ana, others[0])
-	ana.Does(wish.RepeatBasket{Order: id})
+	ana.Does(orders.RepeatBasket{Order: id})
 	f.Send("/orders/"+id, "pause", "back", day)
 	f.Send("/orders/"+id, "resume")
-	ana.Does(wish.FillBasket{Order: id})
+	ana.Does(orders.FillBasket{Order: id})
 	f.Send("/orders/"+id, "place")
 	webtest.WantText(t, f.Get("/orders/"+id), "Stone-ground")
 	webtest.WantText(t, f.Get("/shop"), "From Crete")
@@ -112,7 +113,7 @@ func TestBuyerIsWarnedOfOutgrownBaskets(t *testing.T) {
 	webtest.WantText(t, ana.Post("/suppliers/import", "do", "look", "once", api.NewToken(),
 		"table", base64.RawURLEncoding.EncodeToString([]byte(list))), "its price rises from €1.00 to €10.00")
 	webtest.WantNoText(t, ana.Get("/orders/"+id+"/review"), "agreed to")
-	house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(list)})
+	house.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(list)})
 	webtest.WantText(t, ana.Get("/orders/"+id+"/review"), "more than their members agreed to: Bo")
 }
 
@@ -123,7 +124,7 @@ func TestEditIsForOneOrderByDefault(t *testing.T) {
 	form, _ := webtest.FillForm(t, at, user.Get(at), "edit", "note", "Holiday hours", "every", "2")
 	webtest.WantText(t, user.Submit(form), "Holiday hours", "Every 2 weeks")
 	first := webtest.LatestOrder(ana)
-	ana.Does(wish.OpenNextOrder{Order: id})
+	ana.Does(orders.OpenNextOrder{Order: id})
 	if next := webtest.LatestOrder(ana); next.Note != "" || (next.ClosesAt-first.ClosesAt+3_600_000)/86_400_000 != 14 {
 		t.Errorf("after %+v comes %+v", first, next)
 	}
@@ -132,13 +133,13 @@ func TestEditIsForOneOrderByDefault(t *testing.T) {
 func TestRefundPageFollowsACorrectedPrice(t *testing.T) {
 	_, house, others := nodetest.Willow(t, true, "Bo")
 	list := webtest.SupplierFile("supplier,code,name,price\nMill,eggs,Eggs,3.15\n")
-	id := house.Does(wish.OpenOrder{SupplierFile: list}).String()
+	id := house.Does(orders.OpenOrder{SupplierFile: list}).String()
 	nodetest.AwaitSame(house, others[0])
-	others[0].Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "2"}}})
+	others[0].Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "eggs", Count: "2"}}})
 	nodetest.AwaitSame(house, others[0])
-	house.Does(wish.CloseOrder{Order: id})
-	house.Does(wish.DeliverOrder{Order: id})
-	house.Does(wish.SettleOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id})
+	house.Does(orders.SettleOrder{Order: id})
 	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id+"/adjust"
 	page := ana.Post(at, "do", "fill", "article", "eggs", "kind", "refund", "each", "0.50")
 	webtest.WantText(t, page, "These amounts correct the price of Eggs")
@@ -153,7 +154,7 @@ func TestImplausibleDeliveryNeedsConfirmation(t *testing.T) {
 	_, house, others := nodetest.Willow(t, true, "Bo")
 	ana, id := webtest.OpenAsMember(t, house), webtest.OpenMillOrder(webtest.MillList, house, others[0])
 	fillMillBaskets(id, house, others[0])
-	house.Does(wish.CloseOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
 	at := "/orders/" + id + "/delivery"
 	page := ana.PostExpecting(at, http.StatusBadRequest, "do", "deliver", "q:cheese", "800")
 	webtest.WantText(t, page, "Farm cheese", "Yes, these quantities are correct")
@@ -165,14 +166,14 @@ func TestImplausibleDeliveryNeedsConfirmation(t *testing.T) {
 func TestRefundPageSaysWhatIsSetOff(t *testing.T) {
 	_, house, others := nodetest.Willow(t, true, "Bo")
 	list := "supplier,code,name,price\nMill,eggs,Eggs,3.00\n"
-	id := house.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(list)}).String()
+	id := house.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(list)}).String()
 	nodetest.AwaitSame(house, others[0])
-	others[0].Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "eggs", Count: "2"}}})
+	others[0].Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "eggs", Count: "2"}}})
 	nodetest.AwaitSame(house, others[0])
-	house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(strings.Replace(list, "3.00", "9.00", 1))})
-	house.Does(wish.CloseOrder{Order: id})
-	house.Does(wish.DeliverOrder{Order: id})
-	house.Does(wish.SettleOrder{Order: id})
+	house.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(strings.Replace(list, "3.00", "9.00", 1))})
+	house.Does(orders.CloseOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id})
+	house.Does(orders.SettleOrder{Order: id})
 	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id+"/refund"
 	page := ana.Post(at, "do", "look", "who", house.Whom("Bo"), "article", "eggs", "count", "1")
 	webtest.WantText(t, page, "refund €9.00", "Bo is asked to pay €9.00 less")
@@ -184,9 +185,9 @@ func TestCustomersAreOnTheBuyersLists(t *testing.T) {
 	_, house, _ := nodetest.Willow(t, true)
 	list := webtest.SupplierFile("code,name,price,unit\nrye,Rye,5.60,\ncheese,Cheese,20,kg\n")
 	list.Supplier = "Mill"
-	id := house.Does(wish.OpenOrder{SupplierFile: list, Pickup: "2099-05-15T12:00:00Z"}).String()
+	id := house.Does(orders.OpenOrder{SupplierFile: list, Pickup: "2099-05-15T12:00:00Z"}).String()
 	nodetest.Decide([]string{"storefront:supplier=Mill"}, house)
-	sale := house.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: "Rye", Quantity: 1},
+	sale := house.Does(sales.OpenSale{Items: []view.SaleItem{{Product: "Rye", Quantity: 1},
 		{Product: "Cheese", Quantity: 1100}}}).String()
 	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id
 	webtest.WantText(t, ana.Get(at+"/lists?list=members"), "Change a customer’s basket")

@@ -12,8 +12,9 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -31,11 +32,11 @@ func TestBalancesAddUpAfterABadWeek(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
 	bo, chi, dee := others[0], others[1], others[2]
-	ana.Does(wish.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
+	ana.Does(banking.ProposeBankAccount{Name: "Current", IBAN: webtest.BankIBAN})
 	account := webtest.PassOpen("Current", ana, bo, chi)
 	laptop := nodetest.Join(t, street, bo.DeviceCode(0), "laptop")
 	all := []*nodetest.House{ana, bo, laptop, chi, dee}
-	ana.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(badWeekList)})
+	ana.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(badWeekList)})
 	street.Meet(all...)
 	nodetest.AwaitSame(all...)
 	proposals := ana.See().State.Proposals.Proposals.Len()
@@ -78,7 +79,7 @@ func TestBalancesAddUpAfterABadWeek(t *testing.T) {
 	send(at, "save", "n:flour", "4", "n:waxy", "2")
 	street.Meet(all[1:]...)
 	for _, h := range all[1:] {
-		h.Await("all three saves", func(v *desk.View) bool { return len(v.State.Orders.Demand(o).Sold()) == 4 })
+		h.Await("all three saves", func(v *view.View) bool { return len(v.State.Orders.Demand(o).Sold()) == 4 })
 	}
 	tab = webtest.OpenTab(t, ctx, bo)
 	tab.Open(at)
@@ -92,7 +93,7 @@ func TestBalancesAddUpAfterABadWeek(t *testing.T) {
 	}
 	ana.Reopen()
 	street.Meet(all...)
-	ana.Await("the order is closed with both baskets", func(v *desk.View) bool {
+	ana.Await("the order is closed with both baskets", func(v *view.View) bool {
 		now, _ := v.State.Orders.Orders.Get(o.ID)
 		return now.Status == order.Closed && now.Baskets == 2
 	})

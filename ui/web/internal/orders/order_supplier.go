@@ -6,8 +6,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -22,9 +22,9 @@ type suppliersPage struct {
 }
 
 func listSuppliers(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
-	d := suppliersPage{MayManage: pr.State.People.MayBuy(pr.Me), Units: desk.Units(pr.State)}
+	d := suppliersPage{MayManage: pr.State.People.MayBuy(pr.Me), Units: view.Units(pr.State)}
 	d.Repeats = map[record.ID]bool{}
-	for o := range pr.State.NextOrders(pr.SeriesNow()) {
+	for o := range pr.State.NextOrders(orders.SeriesNow(pr.View)) {
 		d.Repeats[o.Supplier] = true
 	}
 	d.SuppliersResponse, err = api.SuppliersRoute.Answer(pr, api.Nothing{})
@@ -35,7 +35,7 @@ func listSuppliers(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) 
 func (d suppliersPage) Currency() string { return shared.LikeliestCurrency(d.Units) }
 
 func addSupplier(v *kit.Request) (string, error) {
-	cmd := wish.AddSupplier{Name: v.Typed("supplier"), Unit: v.Typed("unit")}
+	cmd := orders.AddSupplier{Name: v.Typed("supplier"), Unit: v.Typed("unit")}
 	return v.SignAndConfirm(cmd, v.Say("The supplier is added."), "/suppliers")
 }
 
@@ -66,7 +66,7 @@ func showSupplier(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		}
 		d.Pages = max(1, (d.Matching+catalogueRows-1)/catalogueRows)
 	}
-	_, d.Email = desk.SupplierEmail(pr.State, d.Supplier.ID)
+	_, d.Email = orders.SupplierEmail(pr.State, d.Supplier.ID)
 	d.AsksEmail = r.FormValue("ask") == "email"
 	return kit.Page{Template: "supplier", Title: "Catalogue of {0}", TitleArg: d.Supplier.Name, Data: d,
 		Style: orderStyle}, nil

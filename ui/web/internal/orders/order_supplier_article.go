@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -25,12 +25,12 @@ func showCatalogueArticle(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
-	if d.Supplier, err = desk.FindSupplierIn(pr.State, r.PathValue("id")); err != nil {
+	if d.Supplier, err = orders.FindSupplierIn(pr.State, r.PathValue("id")); err != nil {
 		return out, err
 	}
 	out = kit.Page{Template: "supplier-article", Title: "Add an article", Style: orderStyle}
 	if code := r.Query("article"); code != "" {
-		a, err := wish.FindInCatalogue(pr.State, d.Supplier, code)
+		a, err := orders.FindInCatalogue(pr.State, d.Supplier, code)
 		if err != nil {
 			return out, err
 		}
@@ -50,16 +50,16 @@ func showCatalogueArticle(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 // saveCatalogueArticle saves only the fields that the user has changed, so that an old form undoes no newer edit.
 func saveCatalogueArticle(v *kit.Request) (string, error) {
 	supplier, article := v.PathValue("id"), v.Query("article")
-	f := wish.CatalogueFields{Code: v.Edited("code"), Name: v.Edited("name"), Measure: v.Edited("measure"),
+	f := orders.CatalogueFields{Code: v.Edited("code"), Name: v.Edited("name"), Measure: v.Edited("measure"),
 		Category: v.Edited("category"), Note: v.Edited("note"), Price: v.Edited("price"), Deposit: v.Edited("deposit"),
 		Tax: v.Edited("tax"), Case: v.Edited("case"), Step: v.Edited("step"), Weighed: v.EditedCheckbox("weighed")}
 	if f.WithTax = v.Typed("with-tax") != ""; v.EditedCheckbox("with-tax") != nil || (f.WithTax && f.Tax != nil) {
 		f.Price, f.Deposit = new(v.Typed("price")), new(v.Typed("deposit"))
 	}
 	f.DepositWithTax = f.WithTax
-	var cmd wish.Command = wish.AddCatalogueArticle{Supplier: supplier, CatalogueFields: f}
+	var cmd command.Command = orders.AddCatalogueArticle{Supplier: supplier, CatalogueFields: f}
 	if article != "" {
-		edit := wish.EditCatalogueArticle{Supplier: supplier, Article: article, CatalogueFields: f}
+		edit := orders.EditCatalogueArticle{Supplier: supplier, Article: article, CatalogueFields: f}
 		err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, edit.Doubts(at.View)) })
 		if err != nil {
 			return "", err
@@ -71,7 +71,7 @@ func saveCatalogueArticle(v *kit.Request) (string, error) {
 }
 
 func removeCatalogueArticle(v *kit.Request) (string, error) {
-	cmd := wish.RemoveCatalogueArticles{Supplier: v.PathValue("id"), Articles: []string{v.Query("article")}}
+	cmd := orders.RemoveCatalogueArticles{Supplier: v.PathValue("id"), Articles: []string{v.Query("article")}}
 	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}

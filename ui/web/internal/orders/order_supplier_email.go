@@ -5,8 +5,7 @@ import (
 	"net/url"
 	"strings"
 
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -17,7 +16,7 @@ const maxEmailLink = 2000
 // supplierNote returns what an order tells its supplier besides the articles.
 func supplierNote(pr *api.Presenter, o api.Order) (note string) {
 	if o.Supplier != nil {
-		_, note = desk.SupplierNote(pr.State, o.Supplier.ID)
+		_, note = orders.SupplierNote(pr.State, o.Supplier.ID)
 	}
 	return note
 }
@@ -25,13 +24,13 @@ func supplierNote(pr *api.Presenter, o api.Order) (note string) {
 // supplierEmail returns the address to which an order is sent, or "" if no buyer has entered one.
 func supplierEmail(pr *api.Presenter, o api.Order) (address string) {
 	if o.Supplier != nil {
-		_, address = desk.SupplierEmail(pr.State, o.Supplier.ID)
+		_, address = orders.SupplierEmail(pr.State, o.Supplier.ID)
 	}
 	return address
 }
 
 func saveSupplierNote(v *kit.Request) (string, error) {
-	cmd := wish.SetSupplierNote{Supplier: v.PathValue("id"), Note: v.Typed("note"), Email: v.Edited("email")}
+	cmd := orders.SetSupplierNote{Supplier: v.PathValue("id"), Note: v.Typed("note"), Email: v.Edited("email")}
 	next, err := v.Sign(cmd)
 	return next, kit.IgnoreUnchanged(err)
 }
@@ -63,7 +62,7 @@ func describeOrdered(r *kit.Request, a api.OrderArticle) string {
 		if a.Weighed {
 			return r.Language.Number(quantity) + " kg " + a.Name
 		}
-		return r.Language.Number(quantity) + " × " + desk.WithSize(a.Name, a.Measure)
+		return r.Language.Number(quantity) + " × " + orders.WithSize(a.Name, a.Measure)
 	}
 	switch {
 	case a.Loose || (!a.Weighed && a.Case == "1"):

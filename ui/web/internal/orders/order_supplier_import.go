@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/rules/order"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -29,7 +29,7 @@ func showCatalogueImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err e
 		return out, err
 	}
 	d := catalogueImportPage{Supplier: cmp.Or(r.Typed("supplier"), r.Query("supplier"))}
-	if cmd, ok := r.Result.(wish.ImportCatalogue); ok {
+	if cmd, ok := r.Result.(orders.ImportCatalogue); ok {
 		plan, upload, err := reviewCatalogue(pr, cmd)
 		d.Upload = upload
 		if err == nil {
@@ -98,7 +98,7 @@ func importCatalogue(v *kit.Request) (string, error) {
 	if _, err := previewCatalogue(v); err != nil {
 		return "", err
 	}
-	cmd, reviewed := v.Result.(wish.ImportCatalogue), false
+	cmd, reviewed := v.Result.(orders.ImportCatalogue), false
 	err := v.ReadView(func(pr *api.Presenter) error {
 		_, upload, err := reviewCatalogue(pr, cmd)
 		reviewed = err == nil && upload.Choices() == v.Typed("shown")

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/target"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -27,7 +27,7 @@ func millCatalogue(h *nodetest.House) (id string, articles []order.Article) {
 
 func supplierPages(t *testing.T, ctx context.Context) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(webtest.MillList)})
+	house.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(webtest.MillList)})
 	mill, _ := millCatalogue(house)
 	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, house).User, map[string]string{
 		"supplier-article": "/suppliers/" + mill + "/article?article=cheese",
@@ -46,13 +46,13 @@ func supplierForms(t *testing.T, covered map[string]bool) {
 
 func TestAnOldArticleFormKeepsNewerEdits(t *testing.T) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	house.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile(webtest.MillList)})
+	house.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile(webtest.MillList)})
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, house), T: t, Covered: map[string]bool{}}
 	mill, _ := millCatalogue(house)
 	at := "/suppliers/" + mill + "/article?article=flour"
 	form, _ := webtest.FillForm(t, at, f.Get(at), "save")
-	house.Does(wish.EditCatalogueArticle{Supplier: mill, Article: "flour",
-		CatalogueFields: wish.CatalogueFields{Tax: new("7")}})
+	house.Does(orders.EditCatalogueArticle{Supplier: mill, Article: "flour",
+		CatalogueFields: orders.CatalogueFields{Tax: new("7")}})
 	form.Values.Set("price", "1.80")
 	webtest.WantText(t, f.Submit(form), "The article is saved")
 	if _, all := millCatalogue(house); all[1].Net != 180 || all[1].Tax != 70_000 || all[1].Case != 6 {
@@ -62,7 +62,7 @@ func TestAnOldArticleFormKeepsNewerEdits(t *testing.T) {
 
 func TestCatalogueSearchIgnoresAccents(t *testing.T) {
 	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	house.Does(wish.ImportCatalogue{
+	house.Does(orders.ImportCatalogue{
 		SupplierFile: webtest.SupplierFile("supplier,code,name,price\nMill Farm,1,Bergkäse,9\nMill Farm,2,Oats,2\n")})
 	mill, _ := millCatalogue(house)
 	ana := webtest.OpenAsMember(t, house)
@@ -118,7 +118,7 @@ func BenchmarkTargetCatalogueImport(b *testing.B) {
 		b.Run(format, func(b *testing.B) {
 			for range b.N {
 				_, house, others := nodetest.Willow(b, true, "Bo")
-				cmd := wish.ImportCatalogue{SupplierFile: wish.SupplierFile{File: wholesalerList(format)}}
+				cmd := orders.ImportCatalogue{SupplierFile: orders.SupplierFile{File: wholesalerList(format)}}
 				cmd.Supplier, cmd.Unit = "Mill Farm", "euro"
 				target.AtMost(b, webtest.PeakMegabytes(func() {
 					webtest.WithinMilliseconds(b, "import", 5000, 1, func() { house.Does(cmd) })

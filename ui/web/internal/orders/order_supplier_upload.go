@@ -11,9 +11,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/listing"
-	"coop/node/desk"
 	"coop/node/format/pricelist"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -37,7 +37,7 @@ type catalogueUpload struct {
 }
 
 // postedCatalogue returns the import that the form describes.
-func postedCatalogue(v *kit.Request) (cmd wish.ImportCatalogue, err error) {
+func postedCatalogue(v *kit.Request) (cmd orders.ImportCatalogue, err error) {
 	carried, compressed := strings.CutPrefix(v.PostForm.Get(kit.TableField), compressedMark)
 	file := base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(carried))
 	if compressed {
@@ -77,14 +77,14 @@ func postedCatalogue(v *kit.Request) (cmd wish.ImportCatalogue, err error) {
 		}
 	}
 	return cmd, cmp.Or(err, v.ReadView(func(pr *api.Presenter) error {
-		known, _ := desk.FindSupplierIn(pr.State, cmd.Supplier)
-		cmd.Unit = cmp.Or(cmd.Unit, known.Unit, shared.LikeliestCurrency(desk.Units(pr.State)))
+		known, _ := orders.FindSupplierIn(pr.State, cmd.Supplier)
+		cmd.Unit = cmp.Or(cmd.Unit, known.Unit, shared.LikeliestCurrency(view.Units(pr.State)))
 		return nil
 	}))
 }
 
 // reviewCatalogue previews an import. The upload is nil if the file cannot be read, or needs its encoding named.
-func reviewCatalogue(pr *api.Presenter, cmd wish.ImportCatalogue) (api.StockedResponse, *catalogueUpload, error) {
+func reviewCatalogue(pr *api.Presenter, cmd orders.ImportCatalogue) (api.StockedResponse, *catalogueUpload, error) {
 	out, plan, err := pr.ReviewCatalogue(cmd)
 	if reason.Is(err, "supplier/tax-rate") { // show the form, so that the rate can be corrected
 		valid := cmd
@@ -102,7 +102,7 @@ func reviewCatalogue(pr *api.Presenter, cmd wish.ImportCatalogue) (api.StockedRe
 	u := &catalogueUpload{Supplier: cmd.Supplier, Keep: cmd.Keep, Pricing: f.Pricing, TaxCodes: f.TaxCodes,
 		carried: carryCatalogue(cmd.File),
 	}
-	u.List, u.Units = f.List, desk.Units(pr.State)
+	u.List, u.Units = f.List, view.Units(pr.State)
 	u.SetOptions(f.Options)
 	u.Fields = slices.DeleteFunc(slices.Clone(u.Fields), func(field string) bool {
 		chosen := func(c listing.Column) bool { return c.Field == field }

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -17,11 +17,11 @@ func TestTwoBuyersLoseNoWeights(t *testing.T) {
 	nodetest.Decide([]string{"office:Ana,buyer", "office:Bo,buyer"}, ana, others[0])
 	bo := webtest.OpenAsMember(t, others[0])
 	id := webtest.OpenMillOrder(webtest.MillList, ana, bo.House)
-	weigh := func(who, weight string) wish.DeliverOrder {
-		return wish.DeliverOrder{Order: id, Add: true, Weights: []wish.PortionWeight{{Code: "cheese", Who: who, Weight: weight}}}
+	weigh := func(who, weight string) orders.DeliverOrder {
+		return orders.DeliverOrder{Order: id, Add: true, Weights: []orders.PortionWeight{{Code: "cheese", Who: who, Weight: weight}}}
 	}
 	fillMillBaskets(id, ana, bo.House)
-	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(orders.CloseOrder{Order: id})
 	nodetest.AwaitSame(ana, bo.House)
 
 	at := "/orders/" + id + "/delivery?article=cheese"
@@ -35,8 +35,8 @@ func TestTwoBuyersLoseNoWeights(t *testing.T) {
 	latest := webtest.LatestOrder(ana).ID
 	street.Part(bo.House)
 	bo.Does(weigh("Bo", "430 g"))
-	ana.Does(wish.SettleOrder{Order: id})
-	ana.Await("the settlement is committed", func(v *desk.View) bool {
+	ana.Does(orders.SettleOrder{Order: id})
+	ana.Await("the settlement is committed", func(v *view.View) bool {
 		o, _ := v.State.Committed.Orders.Orders.Get(latest)
 		return o.Status.Final()
 	})
@@ -53,12 +53,12 @@ func TestPackingListTellsBrandsApartAndNamesAMissingDelivery(t *testing.T) {
 	at := func(days int) string { return ana.Now().AddDate(0, 0, days).Format("2006-01-02 15:04") }
 	var id string
 	for _, title := range []string{"Late", "Early"} {
-		ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(list), Title: title, Pickup: at(9)})
+		ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(list), Title: title, Pickup: at(9)})
 		id = webtest.LatestOrder(ana).ID.String()
-		ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "301", Count: "1"}, {Code: "302", Count: "1"}}})
-		ana.Does(wish.CloseOrder{Order: id})
+		ana.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "301", Count: "1"}, {Code: "302", Count: "1"}}})
+		ana.Does(orders.CloseOrder{Order: id})
 	}
-	ana.Does(wish.DeliverOrder{Order: id})
+	ana.Does(orders.DeliverOrder{Order: id})
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/orders/pickup"), "Butter, Monki", "Butter, Horizon", "leaves out “Late”")
 	webtest.OpenAsMember(t, ana).ShowWith("/orders/pickup", func(pr *api.Presenter) {
 		if day, err := api.PickupRoute.Answer(pr, api.PickupRequest{}); err != nil || day.Members[0].Lines[0].Name != "Butter" {

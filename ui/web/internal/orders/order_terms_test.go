@@ -12,7 +12,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -21,7 +21,7 @@ import (
 // what the baskets are for, and articles have corrections of their own.
 func TestWhateverOpensAnOrderCanBeEdited(t *testing.T) {
 	exempt := []string{"SupplierFile", "Supplier", "Unit", "Articles", "Parts", "Catalogue", "Follows"}
-	for _, pair := range [][2]any{{order.OpenBody{}, order.EditBody{}}, {wish.OpenOrder{}, wish.EditOrder{}}} {
+	for _, pair := range [][2]any{{order.OpenBody{}, order.EditBody{}}, {orders.OpenOrder{}, orders.EditOrder{}}} {
 		for f := range reflect.TypeOf(pair[0]).Fields() {
 			if _, ok := reflect.TypeOf(pair[1]).FieldByName(f.Name); !ok && !slices.Contains(exempt, f.Name) {
 				t.Errorf("%T lacks %s", pair[1], f.Name)
@@ -32,10 +32,10 @@ func TestWhateverOpensAnOrderCanBeEdited(t *testing.T) {
 	_, house, _ := nodetest.Willow(t, true)
 	nodetest.Decide([]string{"fund:Garden,5 euro"}, house)
 	id, _ := openWeeklyOrder(house, house)
-	house.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "juice", Count: "1"}}})
-	house.Does(wish.RepeatBasket{Order: id})
-	house.Refuses(wish.EditOrder{Order: id, Series: new("Friday")}, "order/series-in-use")
-	house.Does(wish.RepeatBasket{Order: id, Stop: true})
+	house.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "juice", Count: "1"}}})
+	house.Does(orders.RepeatBasket{Order: id})
+	house.Refuses(orders.EditOrder{Order: id, Series: new("Friday")}, "order/series-in-use")
+	house.Does(orders.RepeatBasket{Order: id, Stop: true})
 	ana, at := webtest.OpenAsMember(t, house), "/orders/"+id+"/edit"
 	editing := ana.Get(at)
 	for _, field := range regexp.MustCompile(` name="\w+"`).FindAllString(ana.Get("/orders/new?supplier=Mill+Farm"), -1) {
@@ -52,7 +52,7 @@ func TestWhateverOpensAnOrderCanBeEdited(t *testing.T) {
 		o.Fund == s.People.Coop || len(offered) != 1 || o.Baskets != 1 {
 		t.Errorf("the order is %+v, and offers %v", o, offered)
 	}
-	house.Does(wish.EditOrder{Order: id, Markup: new("10")})
+	house.Does(orders.EditOrder{Order: id, Markup: new("10")})
 	if usual := house.See().State.Orders.UsualOf(o); usual.Markup != o.Markup {
 		t.Errorf("later orders have the terms %+v", usual)
 	}
@@ -62,11 +62,11 @@ func TestTickOnAnOutdatedListIsRefused(t *testing.T) {
 	_, house, others := nodetest.Willow(t, true, "Bo")
 	id, _ := openWeeklyOrder(house, others[0])
 	fillMillBaskets(id, house, others[0])
-	house.Does(wish.CloseOrder{Order: id})
-	house.Does(wish.DeliverOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id})
 	ana := webtest.OpenAsMember(t, house)
 	seen := webtest.HiddenValue(ana.Get("/orders/pickup"), "seen")
-	house.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "flour", Quantity: "0"}}})
+	house.Does(orders.DeliverOrder{Order: id, Arrivals: []orders.ArticleArrival{{Code: "flour", Quantity: "0"}}})
 	webtest.WantText(t, ana.PostExpecting("/orders/pickup", http.StatusConflict, "do", "collect", "once", api.NewToken(),
 		"order", id, "who", webtest.IDOf(house), "seen", seen), "has changed since this list was shown")
 }
@@ -78,8 +78,8 @@ func TestSuppliersWeekTakesTenClicks(t *testing.T) {
 	ctx := webtest.Chromium(t)
 	_, house, _ := nodetest.Willow(t, true)
 	id, _ := openWeeklyOrder(house, house)
-	house.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "juice", Count: "2"}, {Code: "cheese", Count: "0.5"}}})
-	house.Does(wish.CloseOrder{Order: id})
+	house.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "juice", Count: "2"}, {Code: "cheese", Count: "0.5"}}})
+	house.Does(orders.CloseOrder{Order: id})
 	ana := webtest.OpenTab(t, ctx, house)
 	ana.Open("/")
 	ana.Click("View order")

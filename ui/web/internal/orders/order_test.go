@@ -15,8 +15,8 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -32,9 +32,9 @@ func longList(n int) string {
 }
 
 func fillMillBaskets(id string, ana, bo *nodetest.House) {
-	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "flour", Count: "3", Tolerance: "1"},
+	ana.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "flour", Count: "3", Tolerance: "1"},
 		{Code: "cheese", Count: "0.3"}}})
-	bo.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "flour", Count: "5"},
+	bo.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "flour", Count: "5"},
 		{Code: "juice", Count: "2"},
 		{Code: "cheese", Count: "500 g"}}})
 	nodetest.AwaitSame(ana, bo)
@@ -50,10 +50,10 @@ func orderPages(t *testing.T, ctx context.Context) {
 		"order-basket": at + "?go=all", "order-review": at + "/review", "order-new": "/orders/new?supplier=" + mill,
 		"orders": "/orders", "supplier": "/suppliers/" + mill + "?category=Shelf+1", "suppliers": "/suppliers",
 	})
-	house.Does(wish.CloseOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
 	webtest.CheckPages(t, ctx, ana, map[string]string{"order-delivery": at + "/delivery", "order-lists": at + "/lists?list=members"})
-	house.Does(wish.DeliverOrder{Order: id})
-	house.Does(wish.SettleOrder{Order: id})
+	house.Does(orders.DeliverOrder{Order: id})
+	house.Does(orders.SettleOrder{Order: id})
 	webtest.CheckPages(t, ctx, ana, map[string]string{"order": at, "order-refund": at + "/refund?who=" + house.Whom("Bo")})
 	list := base64.RawURLEncoding.EncodeToString([]byte(strings.Replace(longList(1), "1.50", "1.60", 1)))
 	webtest.CheckPages(t, ctx, ana, map[string]string{"supplier-import": "/suppliers/import with do=look&keep=1&table=" + list})
@@ -120,7 +120,7 @@ func TestBasketSurvivesBrowsing(t *testing.T) {
 	}
 	page = press(page, "save", "n:cheese", "0.25")
 	webtest.WantText(t, page, "multiples of 100 g", "Not saved yet")
-	house.Does(wish.ChangeOrderPrices{Order: id, Prices: []wish.ArticlePrice{{Code: "flour", Net: "1.60"}}})
+	house.Does(orders.ChangeOrderPrices{Order: id, Prices: []orders.ArticlePrice{{Code: "flour", Net: "1.60"}}})
 	page = press(page, "save", "n:cheese", "0,5")
 	webtest.WantText(t, page, "prices changed while you were ordering")
 	if house.See().State.Orders.Baskets.Len() > 0 {
@@ -250,12 +250,12 @@ func TestFoodCoopCompletesAnOrderInBrowser(t *testing.T) {
 // TestOrderClosesByItself lets the closing time pass on the only teller.
 func TestOrderClosesByItself(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList),
+	ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList),
 		Closes: ana.Now().Add(time.Hour).Format(time.RFC3339)})
 	id := webtest.LatestOrder(ana).ID
-	ana.Does(wish.FillBasket{Order: id.String(), Lines: []wish.BasketLine{{Code: "juice", Count: "1"}}})
+	ana.Does(orders.FillBasket{Order: id.String(), Lines: []orders.BasketLine{{Code: "juice", Count: "1"}}})
 	ana.Sleep(2 * time.Hour)
-	ana.Await("the order closes", func(v *desk.View) bool {
+	ana.Await("the order closes", func(v *view.View) bool {
 		o, _ := v.State.Committed.Orders.Orders.Get(id)
 		return o.Status == order.Closed
 	})

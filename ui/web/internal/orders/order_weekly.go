@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -101,7 +101,7 @@ func (d orderEditPage) Shows(name string) bool {
 }
 
 func skipDates(v *kit.Request) (string, error) {
-	cmd := wish.SkipOrderDates{Order: v.PathValue("id"), First: v.Typed("first"), Last: v.Typed("last"),
+	cmd := orders.SkipOrderDates{Order: v.PathValue("id"), First: v.Typed("first"), Last: v.Typed("last"),
 		Undo: v.Typed("do") == "unskip"}
 	return changeOrder(v, cmd, v.Say("The order is updated."))
 }
@@ -113,7 +113,7 @@ func editOrder(v *kit.Request) (string, error) {
 		}
 		return new(v.Typed(name))
 	}
-	cmd := wish.EditOrder{Order: v.PathValue("id"), Title: changed("title"), Note: changed("note"),
+	cmd := orders.EditOrder{Order: v.PathValue("id"), Title: changed("title"), Note: changed("note"),
 		Closes: changed("closes"), Pickup: changed("pickup"), Minimum: changed("minimum"),
 		Markup: changed("markup"), Fund: changed("fund"), Series: changed("series")}
 	if chosen := v.PostForm["category"]; strings.Join(chosen, "|") != v.Typed(shownField+"category") {
@@ -138,12 +138,12 @@ func editOrder(v *kit.Request) (string, error) {
 }
 
 func reopenOrder(v *kit.Request) (string, error) {
-	return changeOrder(v, wish.ReopenOrder{Order: v.PathValue("id"), Closes: v.Typed("until")},
+	return changeOrder(v, orders.ReopenOrder{Order: v.PathValue("id"), Closes: v.Typed("until")},
 		v.Say("The order is open again. Members can change their baskets."))
 }
 
 func openNextOrder(v *kit.Request) (string, error) {
-	next, err := v.SignAndOpen("/orders/", wish.OpenNextOrder{Order: v.PathValue("id")})
+	next, err := v.SignAndOpen("/orders/", orders.OpenNextOrder{Order: v.PathValue("id")})
 	if err == nil {
 		v.SetConfirmation(v.Say("The order is open. Members can now fill their baskets."))
 	}
@@ -151,7 +151,7 @@ func openNextOrder(v *kit.Request) (string, error) {
 }
 
 func stopRepeating(v *kit.Request) (string, error) {
-	return changeOrder(v, wish.EditOrder{Order: v.PathValue("id"), Repeat: new(false)},
+	return changeOrder(v, orders.EditOrder{Order: v.PathValue("id"), Repeat: new(false)},
 		v.Say("The order no longer repeats."))
 }
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 )
@@ -13,7 +13,7 @@ import (
 // openWeeklyOrder opens a repeating order, and returns its ID and its pickup day.
 func openWeeklyOrder(ana, bo *nodetest.House) (id, day string) {
 	day = ana.Now().AddDate(0, 0, 4).Format("2006-01-02")
-	id = ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList), Title: "Groceries", Repeat: true,
+	id = ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList), Title: "Groceries", Repeat: true,
 		Closes: ana.Now().AddDate(0, 0, 2).Format("2006-01-02") + " 18:00", Pickup: day + " 16:00"}).String()
 	nodetest.AwaitSame(ana, bo)
 	return id, day
@@ -24,10 +24,10 @@ func weeklyOrderPages(t *testing.T, ctx context.Context) {
 	ana := webtest.OpenTab(t, ctx, house).User
 	id, _ := openWeeklyOrder(house, others[0])
 	fillMillBaskets(id, house, others[0])
-	house.Does(wish.CloseOrder{Order: id})
-	house.Does(wish.SkipOrderDates{Order: id, First: "2090-12-24", Last: "2091-01-06"})
+	house.Does(orders.CloseOrder{Order: id})
+	house.Does(orders.SkipOrderDates{Order: id, First: "2090-12-24", Last: "2091-01-06"})
 	webtest.CheckPages(t, ctx, ana, map[string]string{"order-edit": "/orders/" + id + "/edit"})
-	house.Does(wish.CollectOrder{Order: id, Who: []string{"Ana"}})
+	house.Does(orders.CollectOrder{Order: id, Who: []string{"Ana"}})
 	webtest.CheckPages(t, ctx, ana, map[string]string{"order-pickup": "/orders/pickup"})
 }
 
@@ -41,13 +41,13 @@ func weeklyOrderForms(t *testing.T, covered map[string]bool) {
 	f.Send(at, "skip", "first", holiday, "last", holiday)
 	f.Send(at, "unskip")
 	fillMillBaskets(id, ana, others[0])
-	ana.Does(wish.AmendOrder{Order: id, Withdraw: []string{"cheese"}})
+	ana.Does(orders.AmendOrder{Order: id, Withdraw: []string{"cheese"}})
 	f.Send("/orders/"+id, "drop")
-	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(orders.CloseOrder{Order: id})
 	f.Send(at, "reopen")
 	f.Send(f.Send(at, "next")+"/edit", "stop")
-	ana.Does(wish.CloseOrder{Order: id})
-	ana.Does(wish.DeliverOrder{Order: id})
+	ana.Does(orders.CloseOrder{Order: id})
+	ana.Does(orders.DeliverOrder{Order: id})
 	f.Send("/orders/pickup?day="+day, "collect")
 	f.Send("/orders/"+id+"/lists?list=members", "collect")
 	f.Send("/orders/"+id+"/review", "invoice", "amount", "18.50")
@@ -57,7 +57,7 @@ func TestStaleOrderFormKeepsOtherChanges(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: map[string]bool{}}
 	id, _ := openWeeklyOrder(ana, others[0])
-	ana.Does(wish.EditOrder{Order: id, Title: new("Dry goods")})
+	ana.Does(orders.EditOrder{Order: id, Title: new("Dry goods")})
 	f.Post("/orders/"+id+"/edit", "do", "edit", "once", api.NewToken(), "title", "Groceries",
 		"shown-title", "Groceries", "note", "Bring bags", "shown-note", "")
 	if o := webtest.LatestOrder(ana); o.Title != "Dry goods" || o.Note != "Bring bags" || o.ClosesAt == 0 {
@@ -71,6 +71,6 @@ func TestOrderPageShowsThePickupTime(t *testing.T) {
 	id, _ := openWeeklyOrder(house, others[0])
 	webtest.WantText(t, ana.Get("/orders/"+id), "Save basket", "Pickup: ", "16:00")
 	fillMillBaskets(id, house, others[0])
-	house.Does(wish.CloseOrder{Order: id})
+	house.Does(orders.CloseOrder{Order: id})
 	webtest.WantText(t, ana.Get("/orders/"+id), "Your goods", "Pickup: ", "16:00")
 }

@@ -14,9 +14,13 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/customer"
-	"coop/node/desk"
+	"coop/node/service/accounts"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -37,7 +41,7 @@ func (g weeklyGood) price(week int64) int64 { return (((g.net+week*g.rise)*107+5
 
 func (g weeklyGood) cost(price int64) int64 { return (g.quantity*price + g.per/2) / g.per }
 
-func weeklyList(supplier string, week int64) wish.SupplierFile {
+func weeklyList(supplier string, week int64) orders.SupplierFile {
 	list := "supplier,code,name,price,unit,case,tax\n"
 	for _, g := range weeklyGoods {
 		if net := g.net + week*g.rise; g.supplier == supplier {
@@ -72,15 +76,15 @@ func newFoodWeeks(t *testing.T) *foodWeeks {
 	}
 	c.bo = c.households[1]
 	c.sync(c.households...)
-	c.ana.Does(wish.ImportCatalogue{SupplierFile: weeklyList("Farm", 0)})
-	c.ana.Does(wish.ImportCatalogue{SupplierFile: weeklyList("Mill", 0)})
-	c.ana.Votes(c.ana.Does(wish.ProposeBankAccount{Name: "Bank", IBAN: webtest.BankIBAN}), "yes")
-	c.ana.Votes(c.ana.Does(wish.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"}), "yes")
-	c.ana.Votes(c.ana.Does(wish.OpenProposal{Title: "Start", Effects: []string{
+	c.ana.Does(orders.ImportCatalogue{SupplierFile: weeklyList("Farm", 0)})
+	c.ana.Does(orders.ImportCatalogue{SupplierFile: weeklyList("Mill", 0)})
+	c.ana.Votes(c.ana.Does(banking.ProposeBankAccount{Name: "Bank", IBAN: webtest.BankIBAN}), "yes")
+	c.ana.Votes(c.ana.Does(banking.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"}), "yes")
+	c.ana.Votes(c.ana.Does(decide.OpenProposal{Title: "Start", Effects: []string{
 		"storefront:supplier=Farm,supplier=Mill", "members:" + strings.Join(names, ","), "office:" + names[0] + ",buyer",
 	}}), "yes")
 	for _, name := range append(names, "Ana") {
-		c.ana.Does(wish.EnterBankLine{Account: "Bank", Amount: "150", Other: name})
+		c.ana.Does(banking.EnterBankLine{Account: "Bank", Amount: "150", Other: name})
 	}
 	c.confirmEntries(c.households[2:4]...)
 	c.mailbox, _ = customer.OpenMailbox(t.TempDir(), func(customer.Letter) bool { return true })
@@ -113,23 +117,23 @@ func (c *foodWeeks) wait(d time.Duration) {
 func (c *foodWeeks) confirmEntries(signers ...*nodetest.House) {
 	for _, h := range signers {
 		c.sync(h)
-		entries := nodetest.Ask(h, func(v *desk.View) (ids []string) {
-			for _, account := range desk.BankAccounts(v.State) {
-				for s := range v.BankSignatures(account.Account) {
+		entries := nodetest.Ask(h, func(v *view.View) (ids []string) {
+			for _, account := range accounts.BankAccounts(v.State) {
+				for s := range accounts.BankSignatures(v, account.Account) {
 					ids = append(ids, s.ID.String())
 				}
 			}
 			return ids
 		})
 		for _, id := range entries { // nobody can confirm their own top-up
-			_, _ = h.Do(c.Context(), wish.ConfirmBankEntries{Entries: []string{id}})
+			_, _ = h.Do(c.Context(), banking.ConfirmBankEntries{Entries: []string{id}})
 		}
 		c.sync(h)
 	}
 }
 
 func (c *foodWeeks) awaitOrders(status order.Status) (all []order.Order) {
-	c.ana.Await("four orders that are "+status.String(), func(v *desk.View) bool {
+	c.ana.Await("four orders that are "+status.String(), func(v *view.View) bool {
 		all = slices.DeleteFunc(slices.Collect(v.State.Committed.Orders.Active()), func(o order.Order) bool { return o.Status != status })
 		return len(all) == 4
 	})
@@ -144,17 +148,17 @@ func (c *foodWeeks) supplierOf(o order.Order) string {
 }
 
 // breadList has one loaf in two sizes and no codes. The baker spells the sizes differently each week.
-func breadList(week int64) wish.SupplierFile {
+func breadList(week int64) orders.SupplierFile {
 	return webtest.SupplierFile(fmt.Sprintf("supplier,name,price,unit\nBakery,Rye,3.00,%s\nBakery,Rye,5.00,%s\nBakery,Bun,0.8%d,\n",
 		[]string{"500 g", "500g", "0.5 kg", "500 G"}[week], []string{"1 kg", "1000 g", "1kg", "1 kg"}[week], week))
 }
 
 // orderBread gives two households a standing order for the early day, and a third one for the late day.
 func (c *foodWeeks) orderBread() {
-	for i, l := range []wish.BasketLine{{Code: "rye-500-g", Count: "3"}, {Code: "rye-500-g", Count: "1"}, {Code: "rye-1-kg", Count: "1"}} {
+	for i, l := range []orders.BasketLine{{Code: "rye-500-g", Count: "3"}, {Code: "rye-500-g", Count: "1"}, {Code: "rye-1-kg", Count: "1"}} {
 		h, id := c.households[2+i], c.bakes[i/2].ID.String()
-		h.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{l}})
-		h.Does(wish.RepeatBasket{Order: id})
+		h.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{l}})
+		h.Does(orders.RepeatBasket{Order: id})
 		c.sync(h)
 	}
 }
@@ -163,32 +167,32 @@ func (c *foodWeeks) orderBread() {
 // theirs, and the large one weighs 1,060 g.
 func (c *foodWeeks) handOutBread(spent map[*nodetest.House]int64) {
 	early, late := c.bakes[0].ID.String(), c.bakes[1].ID.String()
-	c.bo.Does(wish.CollectOrder{Order: early, Who: []string{webtest.IDOf(c.households[2])}})
-	c.bo.Does(wish.DeliverOrder{Order: early, Arrivals: []wish.ArticleArrival{{Code: "rye-500-g", Quantity: "3"}}})
-	c.bo.Does(wish.DeliverOrder{Order: late,
-		Weights: []wish.PortionWeight{{Code: "rye-1-kg", Who: webtest.IDOf(c.households[4]), Weight: "1060 g"}}})
-	c.bo.Does(wish.SettleOrder{Order: early})
-	c.bo.Does(wish.SettleOrder{Order: late})
+	c.bo.Does(orders.CollectOrder{Order: early, Who: []string{webtest.IDOf(c.households[2])}})
+	c.bo.Does(orders.DeliverOrder{Order: early, Arrivals: []orders.ArticleArrival{{Code: "rye-500-g", Quantity: "3"}}})
+	c.bo.Does(orders.DeliverOrder{Order: late,
+		Weights: []orders.PortionWeight{{Code: "rye-1-kg", Who: webtest.IDOf(c.households[4]), Weight: "1060 g"}}})
+	c.bo.Does(orders.SettleOrder{Order: early})
+	c.bo.Does(orders.SettleOrder{Order: late})
 	spent[c.households[2]] += 900
 	spent[c.households[4]] += 530
 }
 
 // fillBaskets has the first half of the households order every week, and the second half once for all weeks.
-func (c *foodWeeks) fillBaskets(week int64, orders []order.Order) {
+func (c *foodWeeks) fillBaskets(week int64, list []order.Order) {
 	for i, h := range c.households {
 		if h == c.bo && week > 0 || i >= 20 && week > 0 {
 			continue
 		}
 		c.sync(h)
-		for _, o := range orders {
-			cmd := wish.FillBasket{Order: o.ID.String()}
+		for _, o := range list {
+			cmd := orders.FillBasket{Order: o.ID.String()}
 			for _, g := range weeklyGoods {
 				if g.supplier == c.supplierOf(o) {
-					cmd.Lines = append(cmd.Lines, wish.BasketLine{Code: g.code, Count: fmt.Sprint(float64(g.quantity) / float64(g.per))})
+					cmd.Lines = append(cmd.Lines, orders.BasketLine{Code: g.code, Count: fmt.Sprint(float64(g.quantity) / float64(g.per))})
 				}
 			}
 			if h.Does(cmd); h == c.bo || i >= 20 {
-				h.Does(wish.RepeatBasket{Order: cmd.Order})
+				h.Does(orders.RepeatBasket{Order: cmd.Order})
 			}
 		}
 		c.sync(h)
@@ -197,11 +201,11 @@ func (c *foodWeeks) fillBaskets(week int64, orders []order.Order) {
 
 func (c *foodWeeks) takeRequests() {
 	for i := range 20 {
-		err := nodetest.Ask(c.ana, func(v *desk.View) error {
-			r := desk.Request{Customer: desk.Customer{Name: fmt.Sprint("Customer ", i), Contact: "c@example.org"}}
+		err := nodetest.Ask(c.ana, func(v *view.View) error {
+			r := view.Request{Customer: view.Customer{Name: fmt.Sprint("Customer ", i), Contact: "c@example.org"}}
 			for _, g := range weeklyGoods {
-				p, _ := desk.FindProduct(desk.PublicProducts(v.State, v.Now), g.code, v.Sells)
-				r.Items = append(r.Items, desk.SaleItem{Product: p.Key, Quantity: g.quantity})
+				p, _ := sales.FindProduct(sales.PublicProducts(v.State, v.Now), g.code, func(p sales.Product) bool { return sales.Sells(v, p) })
+				r.Items = append(r.Items, view.SaleItem{Product: p.Key, Quantity: g.quantity})
 			}
 			sealed, err := customer.Seal(v, r)
 			if err != nil {
@@ -250,31 +254,31 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 	in := func(d time.Duration) string { return c.ana.Now().Add(d).Format("2006-01-02 15:04") }
 	c.sync(c.bo)
 	for _, supplier := range []string{"Farm", "Mill"} {
-		c.bo.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: supplier}, Markup: "5", Repeat: true,
+		c.bo.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: supplier}, Markup: "5", Repeat: true,
 			Closes: in(2 * day), Pickup: in(4 * day)})
 	}
 	for i, title := range []string{"Early bread", "Late bread"} {
-		c.bo.Does(wish.OpenOrder{SupplierFile: breadList(0), Title: title, Repeat: true, Closes: in(2 * day),
+		c.bo.Does(orders.OpenOrder{SupplierFile: breadList(0), Title: title, Repeat: true, Closes: in(2 * day),
 			Pickup: in(time.Duration(3+i) * day)})
 	}
 	c.sync(c.bo)
 	bread := map[*nodetest.House]int64{}
 	proposals, balance := c.ana.See().State.Proposals.Proposals.Len(), int64(15_000)
 	for week := range int64(3) {
-		orders := c.awaitOrders(order.Open)
-		if c.fillBaskets(week, orders); week == 0 {
+		list := c.awaitOrders(order.Open)
+		if c.fillBaskets(week, list); week == 0 {
 			c.orderBread()
 		}
 		c.takeRequests()
 
 		c.wait(2*day - 6*time.Hour)
 		c.sync(c.bo)
-		sales := c.acceptRequests()
-		if c.bo.Does(wish.ImportCatalogue{SupplierFile: breadList(week + 1)}); week == 1 { // a supplement, taken for the whole list
-			c.bo.Does(wish.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price\nFarm,kale,Kale,2.20\n")})
+		all := c.acceptRequests()
+		if c.bo.Does(orders.ImportCatalogue{SupplierFile: breadList(week + 1)}); week == 1 { // a supplement, taken for the whole list
+			c.bo.Does(orders.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price\nFarm,kale,Kale,2.20\n")})
 		}
-		for _, o := range orders {
-			c.bo.Does(wish.ImportCatalogue{SupplierFile: weeklyList(c.supplierOf(o), week+1)})
+		for _, o := range list {
+			c.bo.Does(orders.ImportCatalogue{SupplierFile: weeklyList(c.supplierOf(o), week+1)})
 		}
 		c.sync(c.bo)
 		c.wait(2 * day)
@@ -283,25 +287,25 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 		c.sync(c.bo)
 		c.handOutBread(bread)
 		var bill, customersBill int64
-		for _, o := range orders {
-			cmd := wish.DeliverOrder{Order: o.ID.String()}
+		for _, o := range list {
+			cmd := orders.DeliverOrder{Order: o.ID.String()}
 			for _, g := range weeklyGoods {
 				if g.supplier != c.supplierOf(o) {
 					continue
 				}
 				bill, customersBill = bill+g.cost(g.price(week+1)), customersBill+g.cost(min(g.price(week), g.price(week+1)))
-				for i := 0; i < len(sales) && g.per > 1; i++ {
-					cmd.Weights = append(cmd.Weights, wish.PortionWeight{Code: g.code, Who: sales[i], Weight: fmt.Sprint(g.quantity, " g")})
+				for i := 0; i < len(all) && g.per > 1; i++ {
+					cmd.Weights = append(cmd.Weights, orders.PortionWeight{Code: g.code, Who: all[i], Weight: fmt.Sprint(g.quantity, " g")})
 				}
 			}
 			c.bo.Does(cmd)
 		}
-		c.bo.Does(wish.PaySales{Sales: sales})
+		c.bo.Does(sales.PaySales{Sales: all})
 		c.sync(c.bo)
 		c.confirmEntries(c.ana)
 		c.sync(c.bo)
-		for _, o := range orders {
-			c.bo.Does(wish.SettleOrder{Order: o.ID.String()})
+		for _, o := range list {
+			c.bo.Does(orders.SettleOrder{Order: o.ID.String()})
 		}
 		c.sync(c.bo)
 
@@ -312,7 +316,7 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 				t.Errorf("week %d: %s has %+v, want a balance of %d", week, h.Name, a, balance-bread[h])
 			}
 		}
-		for _, id := range sales {
+		for _, id := range all {
 			parsed, _ := record.ParseID(id)
 			if x, _ := s.Sales.Sales.Get(parsed); x.Amount != customersBill || x.Paid != customersBill {
 				t.Errorf("week %d: a customer paid %d of %d, want %d", week, x.Paid, x.Amount, customersBill)
@@ -323,8 +327,8 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 				t.Errorf("week %d: %+v waits for a review", week, cost)
 			}
 		}
-		if turnover := 40*bill + 20*customersBill; len(sales) != 20 || turnover < 190_000 || s.Problems().Len() > 0 {
-			t.Fatalf("week %d has %d sales, a turnover of %d and %d rejected records", week, len(sales), turnover, s.Problems().Len())
+		if turnover := 40*bill + 20*customersBill; len(all) != 20 || turnover < 190_000 || s.Problems().Len() > 0 {
+			t.Fatalf("week %d has %d sales, a turnover of %d and %d rejected records", week, len(all), turnover, s.Problems().Len())
 		}
 		c.wait(3*day + 7*time.Hour)
 	}

@@ -5,8 +5,8 @@ import (
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/accounts"
+	"coop/node/service/sales"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -77,7 +77,7 @@ func showSale(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	}
 	d.Corrected = correctedParts(pr, r, d.Sale)
 	d.Printed = d.Receipt != nil && (r.Query("show") == "receipt" || r.Typed("do") == "address")
-	for _, a := range desk.BankAccounts(pr.State) {
+	for _, a := range accounts.BankAccounts(pr.State) {
 		if a.Unit != d.Unit || (!d.MayPay && a.Kind != ledger.OwnerCash) {
 			continue
 		}
@@ -93,15 +93,15 @@ func showSale(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 func closeSale(v *kit.Request) (string, error) {
-	return v.Sign(wish.CloseSale{Sale: v.PathValue("id"), Cancel: v.Typed("do") == "cancel", Date: v.Typed("date")})
+	return v.Sign(sales.CloseSale{Sale: v.PathValue("id"), Cancel: v.Typed("do") == "cancel", Date: v.Typed("date")})
 }
 
 func repriceSale(v *kit.Request) (string, error) {
-	return v.Sign(wish.RepriceSale{Sale: v.PathValue("id"), Amount: v.Typed("total"), For: v.Typed("for")})
+	return v.Sign(sales.RepriceSale{Sale: v.PathValue("id"), Amount: v.Typed("total"), For: v.Typed("for")})
 }
 
 func paySale(v *kit.Request) (string, error) {
-	return v.Sign(wish.PaySale{
+	return v.Sign(sales.PaySale{
 		Sale: v.PathValue("id"), Account: v.Typed("account"), Amount: v.Typed("amount"), Date: v.Typed("day"),
 		Refund: v.Typed("do") == "refund",
 	})

@@ -10,8 +10,10 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/service/tax"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -20,11 +22,11 @@ import (
 func TestPickupPlacesHaveTheirOwnSalesAndFullPrices(t *testing.T) {
 	c := newBakery(t)
 	pickup := time.UnixMilli(c.ana.See().State.Orders.PlanOf(c.days()[0].ID).Pickup)
-	c.bo.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Oven"}, Title: "Depot",
+	c.bo.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Oven"}, Title: "Depot",
 		Pickup: pickup.Format(time.RFC3339)})
-	c.ana.Does(wish.SetTax{Name: "USt.", Rates: []string{"7"}, From: "2020-01-01"})
-	taxed := wish.CatalogueFields{Tax: new("7"), Price: new("3.80"), WithTax: true} // the large loaf has no tax
-	c.bo.Does(wish.EditCatalogueArticle{Supplier: "Oven", Article: "s", CatalogueFields: taxed})
+	c.ana.Does(tax.SetTax{Name: "USt.", Rates: []string{"7"}, From: "2020-01-01"})
+	taxed := orders.CatalogueFields{Tax: new("7"), Price: new("3.80"), WithTax: true} // the large loaf has no tax
+	c.bo.Does(orders.EditCatalogueArticle{Supplier: "Oven", Article: "s", CatalogueFields: taxed})
 	c.sync(c.bo, c.chi)
 	c.depots = 1
 	places := map[string]int{}
@@ -33,7 +35,7 @@ func TestPickupPlacesHaveTheirOwnSalesAndFullPrices(t *testing.T) {
 		if c.receipt(part).Place == "Depot" {
 			c.catchUp(c.bo)
 			webtest.OpenAsMember(t, c.bo).Post("/requests/"+part.ID.String(), "do", "accept")
-			reply := nodetest.Ask(c.bo, func(v *desk.View) string {
+			reply := nodetest.Ask(c.bo, func(v *view.View) string {
 				r, _ := api.RequestRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: part.ID.String()})
 				return r.Message
 			})
@@ -58,11 +60,11 @@ func TestPickupPlacesHaveTheirOwnSalesAndFullPrices(t *testing.T) {
 
 func TestInvoiceKeepsItsDayAndStoresNoAddress(t *testing.T) {
 	c := newBakery(t)
-	c.ana.Does(wish.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
-	loaf := desk.PublicProducts(c.ana.See().State, c.ana.Now())[0]
-	id := c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: loaf.Key, Quantity: 1}}}).String()
+	c.ana.Does(tax.SetTax{Rates: []string{"7"}, From: "2020-01-01"})
+	loaf := sales.PublicProducts(c.ana.See().State, c.ana.Now())[0]
+	id := c.bo.Does(sales.OpenSale{Items: []view.SaleItem{{Product: loaf.Key, Quantity: 1}}}).String()
 	handOver := func(date string) string {
-		c.bo.Does(wish.CloseSale{Sale: id, Date: date})
+		c.bo.Does(sales.CloseSale{Sale: id, Date: date})
 		c.sync(c.bo, c.chi)
 		var x api.SaleResponse
 		c.view(func(pr *api.Presenter) { x, _ = api.SaleRoute.Answer(pr, api.IDRequest{ID: id}) })
@@ -73,8 +75,8 @@ func TestInvoiceKeepsItsDayAndStoresNoAddress(t *testing.T) {
 	c.sync(c.bo)
 	stated := c.ana.Now().AddDate(0, 0, -1).Format(time.DateOnly)
 	for _, step := range []struct{ typed, want string }{{"", first}, {stated, stated}} {
-		c.bo.Does(wish.ReopenSale{Sale: id})
-		c.bo.Refuses(wish.CloseSale{Sale: id, Date: "2020-01-01"}, "sale/handed-day")
+		c.bo.Does(sales.ReopenSale{Sale: id})
+		c.bo.Refuses(sales.CloseSale{Sale: id, Date: "2020-01-01"}, "sale/handed-day")
 		if got := handOver(step.typed); got != step.want {
 			t.Errorf("with the date %q, the invoice is of %s, want %s", step.typed, got, step.want)
 		}
@@ -92,22 +94,22 @@ func TestPickupPlaceKeepsItsName(t *testing.T) {
 	c := newBakery(t)
 	first := c.days()[0].ID
 	pickup := time.UnixMilli(c.ana.See().State.Orders.PlanOf(first).Pickup)
-	c.bo.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Oven"}, Title: place, Series: "Café",
+	c.bo.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Oven"}, Title: place, Series: "Café",
 		Pickup: pickup.Format(time.RFC3339)})
-	c.bo.Does(wish.CancelOrder{Order: first.String()})
+	c.bo.Does(orders.CancelOrder{Order: first.String()})
 	s := c.bo.See().State
 	all := slices.Collect(s.Orders.Latest())
 	o := all[slices.IndexFunc(all, func(o order.Order) bool { return o.Title == place })]
-	if got := desk.PickupPlace(&s.Acts, o); got != place {
+	if got := orders.PickupPlace(&s.Acts, o); got != place {
 		t.Errorf("beside a cancelled order, the place is %q", got)
 	}
-	c.bo.Does(wish.EditOrder{Order: o.ID.String(), Title: new("Depot"), Pickup: new(pickup.AddDate(0, 0, 1).Format(time.RFC3339))})
+	c.bo.Does(orders.EditOrder{Order: o.ID.String(), Title: new("Depot"), Pickup: new(pickup.AddDate(0, 0, 1).Format(time.RFC3339))})
 	later := c.bo.See().State
-	if moved, _ := later.Orders.Orders.Get(o.ID); desk.PickupPlace(&later.Acts, moved) != "Depot" {
+	if moved, _ := later.Orders.Orders.Get(o.ID); orders.PickupPlace(&later.Acts, moved) != "Depot" {
 		t.Error("a postponed pickup loses its place")
 	}
 	alone := o
-	if alone.Supplier[0]++; desk.PickupPlace(&s.Acts, alone) != place {
+	if alone.Supplier[0]++; orders.PickupPlace(&s.Acts, alone) != place {
 		t.Error("the only place of a day has no name")
 	}
 	if got := s.Orders.Successor(o, order.CycleBody{Day: "2099-01-09"}).Title; got != place+", 2099-01-09" {
@@ -118,14 +120,14 @@ func TestPickupPlaceKeepsItsName(t *testing.T) {
 func TestBakingListAddsTheWeightsThatWereOrdered(t *testing.T) {
 	tier.Long(t)
 	c := newBakery(t)
-	c.bo.Does(wish.AddCatalogueArticle{Supplier: "Oven",
-		CatalogueFields: wish.CatalogueFields{Name: new("Cheese"), Price: new("20"), Weighed: new(true)}})
+	c.bo.Does(orders.AddCatalogueArticle{Supplier: "Oven",
+		CatalogueFields: orders.CatalogueFields{Name: new("Cheese"), Price: new("20"), Weighed: new(true)}})
 	c.sync(c.bo, c.chi)
 	day := c.days()[0].ID
-	c.bo.Does(wish.CancelOrder{Order: c.days()[1].ID.String()})
+	c.bo.Does(orders.CancelOrder{Order: c.days()[1].ID.String()})
 	c.sync(c.bo, c.chi)
 	for range 2 {
-		c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: "Cheese", Quantity: 250}}})
+		c.bo.Does(sales.OpenSale{Items: []view.SaleItem{{Product: "Cheese", Quantity: 250}}})
 	}
 	webtest.WantText(t, webtest.OpenAsMember(t, c.bo).Get("/sales/day/"+day.String()), "Cheese0.5\u00a0kg")
 }

@@ -6,8 +6,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/debts"
+	"coop/node/service/sales"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -35,7 +35,7 @@ func showCash(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	d := cashPage{Names: customerNames(pr)}
 	for _, x := range slices.Backward(unpaid.Sales) {
 		sold, _ := pr.State.Sales.Sales.Get(x.ID)
-		due := desk.StillDue(pr.State, sold)
+		due := debts.StillDue(pr.State, sold)
 		if due <= 0 {
 			continue
 		}
@@ -64,6 +64,6 @@ func showCash(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func payInCash(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.PaySales{Sales: v.PostForm["sale"]},
+	return v.SignAndConfirm(sales.PaySales{Sales: v.PostForm["sale"]},
 		v.Say("The payments are recorded. They are booked once a second person confirms them."), cashPath)
 }

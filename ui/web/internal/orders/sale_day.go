@@ -8,8 +8,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/sale"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -63,7 +64,7 @@ func usedCoin(pr *api.Presenter, o order.Order) string {
 }
 
 func showDay(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	o, err := desk.FindOrder(pr.State, r.PathValue("id"))
+	o, err := orders.FindOrder(pr.State, r.PathValue("id"))
 	if err := cmp.Or(order.CheckBuyer(pr.State.People, pr.Me), err); err != nil {
 		return out, err
 	} else if !pr.State.Orders.SellsOwn(o) {
@@ -105,14 +106,14 @@ func newDayPage(pr *api.Presenter, r *kit.Request, day api.SaleDayResponse, all 
 			d.ToTick++
 		}
 	}
-	for _, box := range desk.CashBoxes(pr.State, day.Order.Unit) {
+	for _, box := range sales.CashBoxes(pr.State, day.Order.Unit) {
 		d.CashBoxes = append(d.CashBoxes, api.Who{ID: box.ID, Name: box.Name})
 	}
 	return d
 }
 
 func closeDay(v *kit.Request) (string, error) {
-	return v.Sign(wish.CloseOrder{Order: v.PathValue("id")})
+	return v.Sign(orders.CloseOrder{Order: v.PathValue("id")})
 }
 
 // recordMade records the quantities that were filled in. The others stay as they are.
@@ -125,7 +126,7 @@ func recordMade(v *kit.Request) (string, error) {
 }
 
 func handOver(v *kit.Request) (string, error) {
-	cmd := wish.HandOver{Order: v.PathValue("id"), Sales: v.PostForm["sale"], Members: v.PostForm["member"],
+	cmd := sales.HandOver{Order: v.PathValue("id"), Sales: v.PostForm["sale"], Members: v.PostForm["member"],
 		Cash: v.Typed("do") == "cash", Account: v.Typed("account"), Coin: v.Typed("coin"),
 		WholeDay: v.Typed("whole") != ""}
 	if v.Typed("everyone") != "" { // of those whom the page showed
@@ -140,13 +141,13 @@ func handOver(v *kit.Request) (string, error) {
 // undoHandOver takes back the tick of the member or the sale that the form names, or else of the page's sale.
 func undoHandOver(v *kit.Request) (string, error) {
 	if who := v.Typed("member"); who != "" {
-		cmd := wish.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true}
+		cmd := orders.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true}
 		if from := v.PostForm["from:"+who]; len(from) > 0 {
 			cmd.Order, cmd.Also = from[0], from[1:]
 		}
 		return undoTick(v, cmd, "")
 	}
-	made, err := v.Do(wish.ReopenSale{Sale: cmp.Or(v.Typed("sale"), v.PathValue("id"))})
+	made, err := v.Do(sales.ReopenSale{Sale: cmp.Or(v.Typed("sale"), v.PathValue("id"))})
 	if slices.ContainsFunc(made.Warnings, func(w *api.Localized) bool { return w.Code == "sale/payment-stays" }) {
 		v.SetConfirmation(v.Say("The order is open again, and its payment stays. A treasurer can correct that."))
 	}
@@ -154,7 +155,7 @@ func undoHandOver(v *kit.Request) (string, error) {
 }
 
 func finishDay(v *kit.Request) (string, error) {
-	cmd := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged")}
+	cmd := orders.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged")}
 	return v.SignAndConfirm(cmd, v.Say("The day is finished."), dayPath+cmd.Order)
 }
 
@@ -173,8 +174,8 @@ type ownGoods struct {
 }
 
 func showOwnGoods(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	d := ownGoodsPage{Units: desk.Units(pr.State), Currency: desk.CustomersUnit(pr.State)}
-	d.HasTill = len(desk.CashBoxes(pr.State, d.Currency)) > 0
+	d := ownGoodsPage{Units: view.Units(pr.State), Currency: sales.CustomersUnit(pr.State)}
+	d.HasTill = len(sales.CashBoxes(pr.State, d.Currency)) > 0
 	front, open := pr.State.Sales.Storefront()
 	for id, s := range pr.State.Orders.Suppliers.All() {
 		if pr.State.Orders.IsOwn(id) {
@@ -186,5 +187,5 @@ func showOwnGoods(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func addOwnGoods(v *kit.Request) (string, error) {
-	return v.Sign(wish.AddOwnGoods{Name: v.Typed("supplier"), Unit: v.Typed("unit")})
+	return v.Sign(sales.AddOwnGoods{Name: v.Typed("supplier"), Unit: v.Typed("unit")})
 }

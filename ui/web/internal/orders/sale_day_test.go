@@ -19,9 +19,11 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/customer"
-	"coop/node/desk"
+	"coop/node/service/banking"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/storefront"
 	"coop/ui/web/internal/webtest"
@@ -42,9 +44,9 @@ func loafPrices(week int64) (small, large int64) { return 380 + week/2*20, 650 +
 
 func euros(cents int64) string { return fmt.Sprintf("%d.%02d", cents/100, cents%100) }
 
-func loafList(week int64) wish.ImportCatalogue {
+func loafList(week int64) orders.ImportCatalogue {
 	small, large := loafPrices(week)
-	return wish.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price,unit\n" +
+	return orders.ImportCatalogue{SupplierFile: webtest.SupplierFile("supplier,code,name,price,unit\n" +
 		"Oven,s,Sourdough," + euros(small) + ",500 g\nOven,l,Sourdough," + euros(large) + ",900 g\n")}
 }
 
@@ -60,16 +62,16 @@ func newBakery(t *testing.T) *bakeryWeeks {
 	c.bo, c.chi = join("Bo"), join("Chi")
 	c.households = []*nodetest.House{c.ana, c.bo, c.chi}
 	c.sync(c.bo, c.chi)
-	c.ana.Does(wish.AddOwnGoods{Name: "Oven"})
+	c.ana.Does(sales.AddOwnGoods{Name: "Oven"})
 	c.ana.Does(loafList(0))
-	c.ana.Votes(c.ana.Does(wish.ProposeBankAccount{Name: "Bank", IBAN: webtest.BankIBAN}), "yes")
-	c.ana.Votes(c.ana.Does(wish.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"}), "yes")
+	c.ana.Votes(c.ana.Does(banking.ProposeBankAccount{Name: "Bank", IBAN: webtest.BankIBAN}), "yes")
+	c.ana.Votes(c.ana.Does(banking.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"}), "yes")
 	nodetest.Decide([]string{"storefront:supplier=Oven", "members:Bo,Chi", "office:Bo,buyer"}, c.ana)
-	c.ana.Does(wish.EnterBankLine{Account: "Bank", Amount: "50", Other: "Chi"})
+	c.ana.Does(banking.EnterBankLine{Account: "Bank", Amount: "50", Other: "Chi"})
 	c.confirmEntries(c.bo)
 	for i, title := range []string{"Early bake", "Late bake"} {
 		in := func(days int) string { return c.ana.Now().AddDate(0, 0, 3*i+days).Format("2006-01-02 15:04") }
-		c.bo.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Oven"}, Title: title, Repeat: true,
+		c.bo.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Oven"}, Title: title, Repeat: true,
 			Closes: in(1), Pickup: in(2)})
 	}
 	c.sync(c.bo, c.chi)
@@ -78,7 +80,7 @@ func newBakery(t *testing.T) *bakeryWeeks {
 		return true
 	})
 	c.mailbox.FindSellersWith(func(seller record.ID) (devices []record.Key) {
-		c.view(func(pr *api.Presenter) { devices = pr.SellersDevices(seller) })
+		c.view(func(pr *api.Presenter) { devices = sales.SellersDevices(pr.View, seller) })
 		return devices
 	})
 	c.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
@@ -96,13 +98,13 @@ func (c *bakeryWeeks) check(err error) {
 }
 
 func (c *bakeryWeeks) view(read func(*api.Presenter)) {
-	c.check(c.ana.Read(c.Context(), func(v *desk.View) { read(api.NewPresenter(v, words.Speaker{Language: words.English})) }))
+	c.check(c.ana.Read(c.Context(), func(v *view.View) { read(api.NewPresenter(v, words.Speaker{Language: words.English})) }))
 }
 
 // days returns the week's two orders once they are open.
 func (c *bakeryWeeks) days() (all []order.Order) {
-	c.ana.Await("two baking days", func(v *desk.View) bool {
-		all = v.SaleDays()
+	c.ana.Await("two baking days", func(v *view.View) bool {
+		all = sales.SaleDays(v)
 		return len(all) == 2
 	})
 	c.sync(c.chi)
@@ -124,8 +126,8 @@ func (c *bakeryWeeks) order(name string, small, large int64) []customer.Receipt 
 		Take: func(_ *http.Request, r storefront.Request) error {
 			var sealed []customer.Envelope
 			c.view(func(pr *api.Presenter) {
-				sealed, _ = customer.Seal(pr.View, desk.Request{Items: r.Items, Receipt: r.Receipt,
-					Customer: desk.Customer{Name: r.Name, Contact: r.Contact}})
+				sealed, _ = customer.Seal(pr.View, view.Request{Items: r.Items, Receipt: r.Receipt,
+					Customer: view.Customer{Name: r.Name, Contact: r.Contact}})
 			})
 			key = r.Receipt
 			return c.mailbox.Add(sealed)
@@ -236,10 +238,10 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 		if week == 2 {
 			c.sync(c.bo)
 			c.bo.Does(loafList(week))
-			c.bo.Does(wish.EditStorefront{Prepay: new(true)})
+			c.bo.Does(sales.EditStorefront{Prepay: new(true)})
 			c.sync(c.bo, c.chi)
 		}
-		c.chi.Does(wish.FillBasket{Order: days[0].ID.String(), Lines: []wish.BasketLine{{Code: "s", Count: "1"}}})
+		c.chi.Does(orders.FillBasket{Order: days[0].ID.String(), Lines: []orders.BasketLine{{Code: "s", Count: "1"}}})
 		c.sync(c.chi)
 		var parts [][]customer.Receipt
 		for i, name := range names {
@@ -253,7 +255,7 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 
 		for day, o := range days {
 			c.wait(time.Duration(30+42*day) * time.Hour)
-			c.ana.Await("the deadline", func(v *desk.View) bool {
+			c.ana.Await("the deadline", func(v *view.View) bool {
 				now, _ := v.State.Committed.Orders.Orders.Get(o.ID)
 				return now.Status == order.Closed
 			})
@@ -270,7 +272,7 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 			}
 			prepaid := week == 2 && day == 0
 			if prepaid {
-				c.ana.Does(wish.PaySale{Sale: c.sale(parts[3][0]).ID.String(), Account: "Bank"})
+				c.ana.Does(sales.PaySale{Sale: c.sale(parts[3][0]).ID.String(), Account: "Bank"})
 				c.confirmEntries(seller)
 			}
 			b.press("made", nil)
@@ -294,7 +296,7 @@ func TestBakeryBillsThreeWeeks(t *testing.T) {
 				if prepaid {
 					b.press("hand-over", last)
 					webtest.WantText(t, b.page, "€"+euros(large)+" to refund")
-					c.ana.Does(wish.PaySale{Sale: last.Get("sale"), Account: "Bank", Refund: true})
+					c.ana.Does(sales.PaySale{Sale: last.Get("sale"), Account: "Bank", Refund: true})
 				} else {
 					b.press("cash", last)
 					cash += bills[3]
@@ -335,13 +337,13 @@ func TestSellerSellsAndRefundsUnorderedBread(t *testing.T) {
 	c := newBakery(t)
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, c.bo), T: t, Covered: map[string]bool{}}
 	id := c.days()[0].ID
-	day, products := "/sales/day/"+id.String(), desk.PublicProducts(c.bo.See().State, c.bo.Now())
-	large := slices.IndexFunc(products, func(p desk.Product) bool { return p.IsFrom(id) && p.Measure == "900 g" })
+	day, products := "/sales/day/"+id.String(), sales.PublicProducts(c.bo.See().State, c.bo.Now())
+	large := slices.IndexFunc(products, func(p sales.Product) bool { return p.IsFrom(id) && p.Measure == "900 g" })
 	b := &baker{User: f.User, t: t, at: day, page: f.Get(day)}
 	b.press("close", nil)
 	b.press("made", nil, "q:l", "3")
 	c.sync(c.bo)
-	sold := c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: products[large].CartKey, Quantity: 1}}}).String()
+	sold := c.bo.Does(sales.OpenSale{Items: []view.SaleItem{{Product: products[large].CartKey, Quantity: 1}}}).String()
 	f.Send(day, "cash", "sale", sold)
 	c.sync(c.bo)
 	c.confirmEntries(c.ana)
@@ -356,7 +358,7 @@ func TestOnlySellersChangeACustomer(t *testing.T) {
 	c := newBakery(t)
 	id := c.order("Zoë", 1, 0)[0].ID
 	c.catchUp(c.bo)
-	c.check(c.chi.Customers.Change(id, func(r *desk.Request) {
+	c.check(c.chi.Customers.Change(id, func(r *view.Request) {
 		r.Received, r.Pooled, r.Customer.Name = c.chi.Now(), true, "Someone else"
 	}))
 	c.catchUp(c.chi)
@@ -367,7 +369,7 @@ func TestOnlySellersChangeACustomer(t *testing.T) {
 func saleDayPages(t *testing.T, ctx context.Context) {
 	c := newBakery(t)
 	id := c.days()[0].ID.String()
-	c.chi.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "s", Count: "1"}}})
+	c.chi.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "s", Count: "1"}}})
 	c.sync(c.chi)
 	first := c.order("José Núñez", 1, 2)[0]
 	c.order("Zoë O'Neill", 2, 0)
@@ -389,8 +391,8 @@ func saleDayForms(t *testing.T, covered map[string]bool) {
 	day := "/sales/day/" + c.days()[0].ID.String()
 	f.Send("/sales/goods", "add", "supplier", "Pastry")
 	f.Send("/storefront", "prepay")
-	products := desk.PublicProducts(c.bo.See().State, c.bo.Now())
-	sold := c.bo.Does(wish.OpenSale{Items: []desk.SaleItem{{Product: products[0].Key, Quantity: 1}}}).String()
+	products := sales.PublicProducts(c.bo.See().State, c.bo.Now())
+	sold := c.bo.Does(sales.OpenSale{Items: []view.SaleItem{{Product: products[0].Key, Quantity: 1}}}).String()
 	f.Send(day, "close")
 	f.Send(day, "made")
 	f.Send(day, "cash", "sale", sold)
@@ -398,9 +400,9 @@ func saleDayForms(t *testing.T, covered map[string]bool) {
 	f.Send(day, "undo", "sale", sold)
 	webtest.WantText(t, f.Get(day), "Cash to count€0.00", "Not collected yet: 1")
 	c.sync(c.bo)
-	c.ana.Does(wish.PaySale{Sale: sold, Amount: "1"})
+	c.ana.Does(sales.PaySale{Sale: sold, Amount: "1"})
 	c.sync(c.bo)
-	c.bo.Refuses(wish.HandOver{Sales: []string{sold}, Cash: true, Seen: []string{euros(products[0].Price.N)}}, "sale/due-changed")
+	c.bo.Refuses(sales.HandOver{Sales: []string{sold}, Cash: true, Seen: []string{euros(products[0].Price.N)}}, "sale/due-changed")
 	f.Send(day, "finish")
 }
 
@@ -414,7 +416,7 @@ func TestCashCountsOnTheDayItMoved(t *testing.T) {
 	}
 	c.catchUp(c.bo)
 	pay := func(day int, amount string, refund bool) {
-		c.ana.Does(wish.PaySale{Sale: c.sale(parts[day]).ID.String(), Account: "Till", Amount: amount, Refund: refund})
+		c.ana.Does(sales.PaySale{Sale: c.sale(parts[day]).ID.String(), Account: "Till", Amount: amount, Refund: refund})
 	}
 	awaitPickup := func(day int) {
 		c.wait(time.UnixMilli(c.ana.See().State.Orders.PlanOf(days[day].ID).Pickup).Sub(c.ana.Now()))

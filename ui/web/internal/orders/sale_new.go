@@ -8,8 +8,9 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/order"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
@@ -27,25 +28,26 @@ type newSalePage struct {
 }
 
 type productRow struct {
-	desk.Product
+	sales.Product
 	Amount string // its price
 	Spare  string // what is left over, once the goods are ready
 }
 
 // sellable returns the storefront's products, and then those of orders that have closed.
-func sellable(pr *api.Presenter) []desk.Product {
-	return append(desk.PublicProducts(pr.State, pr.Now), desk.LateProducts(&pr.State.Acts, pr.Now)...)
+func sellable(pr *api.Presenter) []sales.Product {
+	return append(sales.PublicProducts(pr.State, pr.Now), sales.LateProducts(&pr.State.Acts, pr.Now)...)
 }
 
 func showNewSale(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := newSalePage{Customer: postedCustomer(r), Day: r.FormValue("day")}
 	day, _ := record.ParseID(d.Day)
 	o, _ := pr.State.Orders.Orders.Get(day)
-	orders := pr.SameDay(o)
+	orders := orders.SameDay(pr.View, o)
 	search := listing.NewQuery(r.Typed("words"), "")
 	for _, p := range sellable(pr) {
 		thatDay := slices.ContainsFunc(orders, func(o order.Order) bool { return p.IsFrom(o.ID) })
-		switch found := pr.Sells(p) && search.Finds(p.Title) && (d.Day == "" || p.Kind == "shelf" || thatDay); {
+		switch found := sales.Sells(pr.View, p) && search.Finds(p.Title) &&
+			(d.Day == "" || p.Kind == "shelf" || thatDay); {
 		case choseItem(r, p), found && len(d.Products) < maxProductRows:
 			unit, _ := pr.State.People.Unit(p.Price.Unit)
 			d.Products = append(d.Products, productRow{Product: p, Amount: ledger.FormatAmount(p.Price.N, unit)})
@@ -76,12 +78,12 @@ func (d *newSalePage) showLeftovers(pr *api.Presenter, day record.ID) {
 }
 
 // choseItem reports whether the posted form has a quantity or a time for a product.
-func choseItem(v *kit.Request, p desk.Product) bool {
+func choseItem(v *kit.Request, p sales.Product) bool {
 	quantity := v.Typed("n:" + p.Key)
 	return quantity != "0" && quantity+v.Typed("from:"+p.Key)+v.Typed("until:"+p.Key) != ""
 }
 
-func chosenItems(v *kit.Request) (items []desk.SaleItem, err error) {
+func chosenItems(v *kit.Request) (items []view.SaleItem, err error) {
 	err = v.ReadView(func(at *api.Presenter) error {
 		for _, p := range sellable(at) {
 			if !choseItem(v, p) {
@@ -91,7 +93,7 @@ func chosenItems(v *kit.Request) (items []desk.SaleItem, err error) {
 				return reason.New("booking/check-total", p.Title, p.Measure)
 			}
 			from, until := v.Typed("from:"+p.Key), v.Typed("until:"+p.Key)
-			item, err := wish.ReadSaleItem(p, v.Typed("n:"+p.Key), from, until, at.Now)
+			item, err := sales.ReadSaleItem(p, v.Typed("n:"+p.Key), from, until, at.Now)
 			if err != nil {
 				return err
 			}
@@ -111,7 +113,7 @@ func addSale(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	made, err := v.Do(wish.OpenSale{Items: items, Amount: v.Typed("total")})
+	made, err := v.Do(sales.OpenSale{Items: items, Amount: v.Typed("total")})
 	for _, id := range made.IDs {
 		if err == nil && named {
 			err = setCustomer(v, id.String())

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/service/sales"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -34,7 +35,7 @@ func newRequestList(all []api.CustomerRequest, unreadable *api.Localized) reques
 // FirstRequests returns the oldest requests that the user can answer, for Home. It prices only those.
 func FirstRequests(pr *api.Presenter) (first []api.CustomerRequest) {
 	for _, r := range pr.Requests {
-		if len(first) == maxRequestCards || !pr.Awaits(r) {
+		if len(first) == maxRequestCards || !sales.Awaits(pr.View, r) {
 			continue
 		}
 		if priced, err := api.RequestRoute.Answer(pr, api.IDRequest{ID: r.ID.String()}); err == nil {

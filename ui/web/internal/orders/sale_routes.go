@@ -1,7 +1,8 @@
 package orders
 
 import (
-	"coop/node/desk"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -65,15 +66,17 @@ var saleSubject = kit.Subject{
 		}
 		return links
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		style := kit.TaskStyle{Tab: salesPath, Heading: f.Say("Customer orders"), MorePath: salesPath}
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskRefundSale: style, desk.TaskUnpaidSale: style,
-			desk.TaskSaleDay: {
+		return map[view.TaskKind]kit.TaskStyle{
+			sales.TaskRefundSale: style, sales.TaskUnpaidSale: style,
+			sales.TaskSaleDay: {
 				Tab: salesPath, Heading: f.Say("Pickup days"), Action: f.Say("Open this day’s list"),
 				Path: func(t api.Task) string { return dayPath + t.About.ID.String() },
 			},
-			desk.TaskRequest: {Tab: salesPath, Heading: f.Say("Customers’ requests"), MorePath: salesPath, First: true},
+			sales.TaskRequest: {
+				Tab: salesPath, Heading: f.Say("Customers’ requests"), MorePath: salesPath, First: true,
+			},
 		}
 	},
 }

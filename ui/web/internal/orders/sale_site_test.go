@@ -11,8 +11,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/storefront"
 	"coop/ui/web/internal/webtest"
@@ -34,13 +35,13 @@ Mill Farm,carrots,Carrots,Vegetables,2.40,kg,Unwashed.
 func marketSite(t *testing.T) api.PublicSiteResponse {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	in := func(days int) string { return ana.Now().AddDate(0, 0, days).Format(time.DateOnly) }
-	ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile(marketList), Closes: in(2) + "T19:00:00Z", Pickup: in(4) + "T15:00:00Z"})
-	ana.Does(wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Linden Bakery"}, Closes: in(5) + "T19:00:00Z",
+	ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(marketList), Closes: in(2) + "T19:00:00Z", Pickup: in(4) + "T15:00:00Z"})
+	ana.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Linden Bakery"}, Closes: in(5) + "T19:00:00Z",
 		Pickup: in(7) + "T08:00:00Z"})
 	nodetest.Decide([]string{"bylaw:time-zone=Europe/Berlin", "storefront:supplier=Linden Bakery,supplier=Mill Farm"}, ana)
-	ana.Does(wish.EditStorefront{Name: new("Linden Food Co-op"), Tagline: new("Good food from our neighbours, every week"),
+	ana.Does(sales.EditStorefront{Name: new("Linden Food Co-op"), Tagline: new("Good food from our neighbours, every week"),
 		Pickup: new("At the old mill"), Contact: new("shop@example.org")})
-	content := nodetest.Ask(ana, func(v *desk.View) api.PublicSiteResponse {
+	content := nodetest.Ask(ana, func(v *view.View) api.PublicSiteResponse {
 		site, _ := api.PublicSiteRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.Nothing{})
 		return site
 	})

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"coop/crdt/rules/sale"
-	"coop/node/wish"
+	"coop/node/service/sales"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -39,7 +39,7 @@ func showStorefrontForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func editStorefront(v *kit.Request) (string, error) {
-	cmd := wish.EditStorefront{
+	cmd := sales.EditStorefront{
 		Name: v.Edited("name"), Tagline: v.Edited("tagline"), Colour: v.Edited("colour"),
 		Language: v.Edited("language"), Contact: v.Edited("contact"), Pickup: v.Edited("pickup"),
 		Legal: v.Edited("legal"), Privacy: v.Edited("privacy"),
@@ -52,6 +52,6 @@ func editStorefront(v *kit.Request) (string, error) {
 }
 
 func setPrepay(v *kit.Request) (string, error) {
-	next, err := v.Sign(wish.EditStorefront{Prepay: new(v.Typed("prepay") != "")})
+	next, err := v.Sign(sales.EditStorefront{Prepay: new(v.Typed("prepay") != "")})
 	return next, kit.IgnoreUnchanged(err)
 }

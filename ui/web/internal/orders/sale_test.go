@@ -12,8 +12,10 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -39,11 +41,11 @@ func saleForms(t *testing.T, covered map[string]bool) {
 	f.Send("/storefront/edit", "save", "pickup", "Fridays")
 	s.Sync()
 
-	bread := desk.PublicProducts(s.Ana.See().State, time.Now())[0].Key
+	bread := sales.PublicProducts(s.Ana.See().State, time.Now())[0].Key
 	sale := f.Send("/sales/new", "add", "n:"+bread, "2", "name", "Zoe")
 	confirm := func() {
 		s.Sync()
-		s.Do(s.Bo, wish.ConfirmBankEntries{Entries: webtest.WaitingEntries(s.Bo)})
+		s.Do(s.Bo, banking.ConfirmBankEntries{Entries: webtest.WaitingEntries(s.Bo)})
 	}
 	f.Send(sale, "reprice", "total", "7")
 	f.Send(sale, "pay", "amount", "5")
@@ -60,8 +62,8 @@ func saleForms(t *testing.T, covered map[string]bool) {
 	confirm()
 	webtest.WantText(t, f.Get("/sales?show=unpaid"), "No sales found.")
 
-	second, _ := s.Sell(desk.SaleItem{Product: "Bread", Quantity: 1})
-	third, _ := s.Sell(desk.SaleItem{Product: "Bread", Quantity: 1})
+	second, _ := s.Sell(view.SaleItem{Product: "Bread", Quantity: 1})
+	third, _ := s.Sell(view.SaleItem{Product: "Bread", Quantity: 1})
 	f.Send("/sales/cash", "pay", "sale", strings.TrimPrefix(second, "/sales/"))
 	confirm()
 	webtest.WantText(t, f.Get(second), "Handed over · Paid")
@@ -76,12 +78,12 @@ func TestSalesAppearOnCalendarAndPackingLists(t *testing.T) {
 	_, booked := s.Sell(webtest.RepairInMay())
 	webtest.WantText(t, ana.Get("/calendar?month=2090-05"), "17: 1 booking", booked)
 
-	order := wish.OpenOrder{Title: "Week 20", Pickup: "2090-05-17 17:00"}
+	order := orders.OpenOrder{Title: "Week 20", Pickup: "2090-05-17 17:00"}
 	order.File, order.Unit, order.Supplier = []byte("code,name,price\noats,Oats,2.00\n"), "euro", "Mill"
 	lists := "/orders/" + s.Ana.Does(order).String() + "/lists?list="
 	s.Sync()
 	nodetest.Decide([]string{"storefront:supplier=Mill"}, s.Ana, s.Bo)
-	_, reference := s.Sell(desk.SaleItem{Product: "Oats", Quantity: 3})
+	_, reference := s.Sell(view.SaleItem{Product: "Oats", Quantity: 3})
 	for _, page := range []string{lists + "members", lists + "articles", "/orders/pickup"} {
 		webtest.WantText(t, ana.Get(page), reference, "Oats")
 	}
@@ -136,9 +138,9 @@ func TestStorefrontPreviewShowsWhatIsPublic(t *testing.T) {
 
 func TestImportPreviewNamesSale(t *testing.T) {
 	s := webtest.NewPublicShop(t)
-	s.Ana.Does(wish.ProposeBankAccount{Name: "Bank", Unit: "euro"})
+	s.Ana.Does(banking.ProposeBankAccount{Name: "Bank", Unit: "euro"})
 	webtest.PassOpen("Bank", s.Ana, s.Bo)
-	_, reference := s.Sell(desk.SaleItem{Product: "Bread", Quantity: 1})
+	_, reference := s.Sell(view.SaleItem{Product: "Bread", Quantity: 1})
 	day := time.Now().Format(time.DateOnly)
 	file := "Date,Name,Description,Amount\n" + day + ",Zoe," + reference + ",4.00\n" + day + ",Bank,Fee,-1.00\n"
 	page := postWithFile(webtest.OpenAsMember(t, s.Ana), "/books/bank/import", "statement", []byte(file),
@@ -184,8 +186,8 @@ func TestStorefrontFormsFoldWhatHasADefault(t *testing.T) {
 	shop := webtest.NewPublicShop(t)
 	ana = webtest.OpenAsMember(t, shop.Ana)
 	webtest.WantText(t, ana.Get(propose), "Close the storefront")
-	shop.Ana.Does(wish.EditStorefront{Name: new(""), Tagline: new(""), Pickup: new("Fridays")})
+	shop.Ana.Does(sales.EditStorefront{Name: new(""), Tagline: new(""), Pickup: new("Fridays")})
 	webtest.CheckFolded(t, ana.Get("/storefront/edit"), "!contact", "!legal", "tagline", "logo")
-	shop.Ana.Does(wish.EditStorefront{Tagline: new("Baked today")})
+	shop.Ana.Does(sales.EditStorefront{Tagline: new("Baked today")})
 	webtest.CheckFolded(t, ana.Get("/storefront/edit"), "!tagline")
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/text"
-	"coop/node/wish"
+	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -71,10 +71,10 @@ func showShop(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "shop", Title: "Shop", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr)
 }
 
-func takenGoods(v *kit.Request) (cmd wish.TakeFromShelf) {
+func takenGoods(v *kit.Request) (cmd orders.TakeFromShelf) {
 	for _, f := range v.PostedFields() {
 		if code, ok := strings.CutPrefix(f.Name, quantityPrefix); ok && strings.TrimSpace(f.Value) != "" {
-			cmd.Items = append(cmd.Items, wish.TakenItem{Code: code, Quantity: f.Value})
+			cmd.Items = append(cmd.Items, orders.TakenItem{Code: code, Quantity: f.Value})
 		}
 	}
 	return cmd
@@ -108,7 +108,7 @@ func showShelfStock(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func saveShelfItem(v *kit.Request) (string, error) {
-	item := wish.ShelfItem{
+	item := orders.ShelfItem{
 		Code: v.Typed("code"), Name: v.EditedText("name"), Weighed: v.Typed("weighed") != "",
 		Price: v.EditedText("price"), Add: v.Typed("add"), Counted: v.Typed("counted"),
 		Per: v.EditedText("per"), Unit: v.EditedText("currency"),
@@ -120,11 +120,11 @@ func saveShelfItem(v *kit.Request) (string, error) {
 }
 
 func removeShelfItem(v *kit.Request) (string, error) {
-	return stockShelf(v, wish.ShelfItem{Code: v.Typed("code"), Remove: true})
+	return stockShelf(v, orders.ShelfItem{Code: v.Typed("code"), Remove: true})
 }
 
-func stockShelf(v *kit.Request, item wish.ShelfItem) (string, error) {
-	cmd := wish.StockShelf{Items: []wish.ShelfItem{item}, Unit: v.Typed("unit"), Fund: v.EditedText("fund")}
+func stockShelf(v *kit.Request, item orders.ShelfItem) (string, error) {
+	cmd := orders.StockShelf{Items: []orders.ShelfItem{item}, Unit: v.Typed("unit"), Fund: v.EditedText("fund")}
 	return v.SignAndConfirm(cmd, v.Say("Stock updated."), "/shop/stock")
 }
 

@@ -2,8 +2,8 @@ package orders
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -15,12 +15,12 @@ var shelfSubject = kit.Subject{
 			"look": reviewBooking, "change": kit.Redisplay, "sign": bookGoods,
 		}},
 		{Path: "/shop/stock", Show: showShelfStock, Actions: kit.Actions{
-			"save": saveShelfItem, "remove": removeShelfItem, "surplus": kit.SignForm[wish.ShelveSurplus](kit.NoID),
+			"save": saveShelfItem, "remove": removeShelfItem, "surplus": kit.SignForm[orders.ShelveSurplus](kit.NoID),
 		}},
 		{Path: "/shop/details", Show: showDetails, Actions: kit.Actions{"save": saveDetails}},
 		{Path: "/shop/labels", Show: showShelfLabels},
 		{Path: "/shop/bookings/{id}", Show: showBooking, Actions: kit.Actions{
-			"pay": kit.SignForm[wish.PayBooking]("booking"), "refund": kit.SignForm[wish.RefundBooking]("booking"),
+			"pay": kit.SignForm[orders.PayBooking]("booking"), "refund": kit.SignForm[orders.RefundBooking]("booking"),
 		}},
 		{Path: qrCodePath, Show: showQRCode, Actions: kit.Actions{"scan": scanPaymentCode}},
 	},
@@ -43,10 +43,10 @@ var shelfSubject = kit.Subject{
 			{Menu: kit.MoneyMenu, Path: qrCodePath, Label: f.Say("QR code")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskPayBooking: {Tab: kit.OffersMenu, Heading: f.Say("Shop"), Action: f.Say("Review and pay")},
-			desk.TaskRecount: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			orders.TaskPayBooking: {Tab: kit.OffersMenu, Heading: f.Say("Shop"), Action: f.Say("Review and pay")},
+			orders.TaskRecount: {
 				Tab: kit.OffersMenu, Heading: f.Say("Shop"), Action: f.Say("Manage stock"),
 				Path: kit.FixedPath("/shop/stock"),
 			},

@@ -13,15 +13,15 @@ import (
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/orders"
+	"coop/node/service/payments"
 	"coop/ui/web/internal/webtest"
 )
 
 func shelfPages(t *testing.T, ctx context.Context) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro", "hour")
 	webtest.StockShelf(ana)
-	id := ana.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "rice", Quantity: "750 g"}, {Code: "oil", Quantity: "1"}}})
+	id := ana.Does(orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "rice", Quantity: "750 g"}, {Code: "oil", Quantity: "1"}}})
 	a := webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{
@@ -44,9 +44,9 @@ func shelfForms(t *testing.T, covered map[string]bool) {
 	// Bo books while apart, and the price changes twice before his booking is in the log.
 	street.Part(bo)
 	for _, price := range []string{"3", "4"} {
-		ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "Tea", Price: price}}})
+		ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Code: "Tea", Price: price}}})
 	}
-	late := bo.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "Tea", Quantity: "1"}}})
+	late := bo.Does(orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "Tea", Quantity: "1"}}})
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
 	b.Send("/shop/bookings/"+late.String(), "pay")
@@ -61,10 +61,10 @@ func TestScannedCodeOpensAFormAndSignsNothing(t *testing.T) {
 	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	webtest.StockShelf(ana)
-	request := ana.Does(wish.Request{Who: "Bo", Amount: "3", Unit: "euro"})
+	request := ana.Does(payments.Request{Who: "Bo", Amount: "3", Unit: "euro"})
 	nodetest.AwaitSame(ana, others[0])
 	bo, v := webtest.OpenAsMember(t, others[0]), ana.See()
-	for code, want := range map[desk.Code]string{
+	for code, want := range map[orders.Code]string{
 		{Item: "oil"}: `name="take:oil"`,
 		{Payee: v.Me.ID, Unit: "euro", Amount: 1250}: `value="12.50"`,
 		{Payee: v.Me.ID, Unit: "euro", For: request}: "requested",
@@ -85,15 +85,15 @@ func TestScannedCodeOpensAFormAndSignsNothing(t *testing.T) {
 
 // leaveSurplus settles an order of which two more bottles arrived than anyone wanted.
 func leaveSurplus(h *nodetest.House) {
-	h.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile("supplier,code,name,price,case\nMill,oil,Oil,2 euro,4\n")})
+	h.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile("supplier,code,name,price,case\nMill,oil,Oil,2 euro,4\n")})
 	var id string
 	for o := range h.See().State.Orders.Latest() {
 		id = o.ID.String()
 	}
-	h.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "oil", Count: "4"}}})
-	h.Does(wish.CloseOrder{Order: id})
-	h.Does(wish.DeliverOrder{Order: id, Arrivals: []wish.ArticleArrival{{Code: "oil", Quantity: "6"}}})
-	h.Does(wish.SettleOrder{Order: id})
+	h.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "oil", Count: "4"}}})
+	h.Does(orders.CloseOrder{Order: id})
+	h.Does(orders.DeliverOrder{Order: id, Arrivals: []orders.ArticleArrival{{Code: "oil", Quantity: "6"}}})
+	h.Does(orders.SettleOrder{Order: id})
 }
 
 // TestNewMeasureKeepsAnOfflinePurchasesCost checks that an item's new measure does not change what an offline purchase costs.
@@ -103,11 +103,11 @@ func TestNewMeasureKeepsAnOfflinePurchasesCost(t *testing.T) {
 	webtest.StockShelf(ana)
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
-	late := bo.Does(wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "rice", Quantity: "10 g"}}})
+	late := bo.Does(orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "rice", Quantity: "10 g"}}})
 
 	// The form was opened before the name changed, and must not change it back.
 	a := webtest.OpenAsMember(t, ana)
-	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "rice", Name: "Bag of rice"}}})
+	ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Code: "rice", Name: "Bag of rice"}}})
 	a.Post("/shop/stock?item=rice", "do", "save", "code", "rice", "name", "Basmati rice", "was-name", "Basmati rice",
 		"price", "3.20", "was-price", "3.20", "per", "piece", "was-per", "kg", "counted", "4",
 		"fund", ana.See().State.People.Coop.String())
@@ -120,17 +120,17 @@ func TestNewMeasureKeepsAnOfflinePurchasesCost(t *testing.T) {
 // TestRoundedCaseIsShelved checks that one step puts the rest of a case that the buyer rounded up on the shelf.
 func TestRoundedCaseIsShelved(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Code: "oil", Name: "Oil", Weighed: true, Price: "9"}}})
-	ana.Does(wish.OpenOrder{SupplierFile: webtest.SupplierFile("supplier,code,name,price,case\nMill,oil,Oil,2 euro,6\n")})
+	ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Code: "oil", Name: "Oil", Weighed: true, Price: "9"}}})
+	ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile("supplier,code,name,price,case\nMill,oil,Oil,2 euro,6\n")})
 	var o order.Order
 	for o = range ana.See().State.Orders.Latest() {
 	}
 	id := o.ID.String()
-	ana.Does(wish.FillBasket{Order: id, Lines: []wish.BasketLine{{Code: "oil", Count: "8"}}})
-	ana.Does(wish.CloseOrder{Order: id})
+	ana.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "oil", Count: "8"}}})
+	ana.Does(orders.CloseOrder{Order: id})
 	ana.Does(webtest.SignedAsIs{Kind: order.KindCases, Body: order.CasesBody{Order: o.ID, Cases: []order.CaseCount{{Code: "oil", Cases: 2}}}})
-	ana.Does(wish.DeliverOrder{Order: id})
-	ana.Does(wish.SettleOrder{Order: id})
+	ana.Does(orders.DeliverOrder{Order: id})
+	ana.Does(orders.SettleOrder{Order: id})
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantOnPage(t, a, "/shop/stock", "Add them to the shelf")
 	a.Post("/shop/stock", "do", "surplus", "order", id)

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -67,7 +67,7 @@ func showShift(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func openShift(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.OpenShift](v, kit.NoID)
+	cmd, err := kit.DecodeForm[work.OpenShift](v, kit.NoID)
 	if err != nil {
 		return "", err
 	}
@@ -76,7 +76,7 @@ func openShift(v *kit.Request) (string, error) {
 }
 
 func confirmShift(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.ConfirmShift](v, kit.NoID)
+	cmd, err := kit.DecodeForm[work.ConfirmShift](v, kit.NoID)
 	if err != nil {
 		return "", err
 	}

@@ -5,8 +5,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/internal/parse"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -19,7 +18,7 @@ type shiftEditPage struct {
 }
 
 func showShiftEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	s, err := desk.FindShift(pr.State, r.PathValue("id"))
+	s, err := work.FindShift(pr.State, r.PathValue("id"))
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -36,7 +35,7 @@ func showShiftEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func editShift(v *kit.Request) (string, error) {
-	cmd := wish.EditShift{Title: v.Edited("title"), Note: v.Edited("note")}
+	cmd := work.EditShift{Title: v.Edited("title"), Note: v.Edited("note")}
 	numbers := map[string]*uint32{}
 	for _, field := range []string{"places", "points", "add", "every"} {
 		n, err := v.OptionalNumber(field)
@@ -60,13 +59,13 @@ func moveShiftDate(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return signShiftEdit(v, wish.EditShift{
+	return signShiftEdit(v, work.EditShift{
 		Date: uint32(date), Start: v.Typed("day") + " " + v.Typed("start"), End: v.Typed("end"),
 		Later: v.Typed("later") != "",
 	})
 }
 
-func signShiftEdit(v *kit.Request, cmd wish.EditShift) (string, error) {
+func signShiftEdit(v *kit.Request, cmd work.EditShift) (string, error) {
 	cmd.Shift = v.PathValue("id")
 	next, err := v.SignAndConfirm(cmd, v.Say("Shift saved. Everyone who signed up is notified."), "/shifts/"+cmd.Shift)
 	return next, kit.IgnoreUnchanged(err)

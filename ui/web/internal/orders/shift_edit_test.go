@@ -6,7 +6,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -15,12 +15,12 @@ func TestEditedShiftIsTold(t *testing.T) {
 	tier.Long(t)
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
-	id := ana.Does(wish.OpenShift{Title: "Sweep", Start: "2099-01-05 16:00", End: "18:00", Dates: 2}).String()
+	id := ana.Does(work.OpenShift{Title: "Sweep", Start: "2099-01-05 16:00", End: "18:00", Dates: 2}).String()
 	nodetest.AwaitSame(ana, bo, chiara)
-	bo.Does(wish.JoinShift{Shift: id, Date: 2})
+	bo.Does(work.JoinShift{Shift: id, Date: 2})
 	nodetest.AwaitSame(ana, bo, chiara)
 	street.Part(chiara)
-	chiara.Does(wish.JoinShift{Shift: id, Date: 2})
+	chiara.Does(work.JoinShift{Shift: id, Date: 2})
 
 	a, b, c, form := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo), webtest.OpenAsMember(t, chiara), "/shifts/"+id+"/edit"
 	a.Post(form, "do", "move", "date", "1", "day", "2099-01-06", "start", "09:00", "end", "11:30", "later", "yes")
@@ -35,13 +35,13 @@ func TestEditedShiftIsTold(t *testing.T) {
 	webtest.WantInCalendar(t, chiara, "STATUS:TENTATIVE")
 
 	// This form was opened before the title changed, and must not change it back.
-	ana.Does(wish.EditShift{Shift: id, Title: new("Mop")})
+	ana.Does(work.EditShift{Shift: id, Title: new("Mop")})
 	a.Post(form, "do", "save", "title", "Sweep", "was-title", "Sweep", "places", "2", "was-places", "1")
 	nodetest.AwaitSame(ana, bo, chiara)
 	webtest.WantOnPage(t, c, "/news", "you now have the shift")
 	webtest.WantOnPage(t, b, "/news", "Ana changed your shift")
 	webtest.WantInCalendar(t, chiara, "SUMMARY:Mop", "SEQUENCE:3", "STATUS:CONFIRMED")
-	ana.Does(wish.EditShift{Shift: id, Places: new(uint32(1))})
+	ana.Does(work.EditShift{Shift: id, Places: new(uint32(1))})
 	nodetest.AwaitSame(ana, bo, chiara)
 	webtest.WantOnPage(t, c, "/news", "now has fewer places")
 }

@@ -2,8 +2,8 @@ package orders
 
 import (
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -30,10 +30,10 @@ var shiftSubject = kit.Subject{
 	Links: func(f kit.Frame) []kit.MenuLink {
 		return []kit.MenuLink{{Menu: kit.OffersMenu, Path: "/shifts", Label: f.Say("Shifts")}}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskShiftSoon: {Tab: kit.OffersMenu, Heading: f.Say("Shifts"), Action: f.Say("View shift")},
-			desk.TaskShiftAttendance: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			work.TaskShiftSoon: {Tab: kit.OffersMenu, Heading: f.Say("Shifts"), Action: f.Say("View shift")},
+			work.TaskShiftAttendance: {
 				Tab: kit.OffersMenu, Heading: f.Say("Shifts"), Action: f.Say("Confirm attendance"),
 			},
 		}
@@ -41,6 +41,6 @@ var shiftSubject = kit.Subject{
 }
 
 var shiftActions = kit.Actions{
-	"join": kit.SignForm[wish.JoinShift](kit.NoID), "leave": kit.SignForm[wish.LeaveShift](kit.NoID),
-	"cancel": kit.SignForm[wish.CancelShift](kit.NoID), "confirm": confirmShift,
+	"join": kit.SignForm[work.JoinShift](kit.NoID), "leave": kit.SignForm[work.LeaveShift](kit.NoID),
+	"cancel": kit.SignForm[work.CancelShift](kit.NoID), "confirm": confirmShift,
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service/work"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -14,7 +14,7 @@ func shiftPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	id := webtest.DailyShift(ana)
 	nodetest.AwaitSame(ana, others[0])
-	others[0].Does(wish.JoinShift{Shift: id, Date: 2})
+	others[0].Does(work.JoinShift{Shift: id, Date: 2})
 	nodetest.AwaitSame(ana, others[0])
 	a := webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/proposal"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -17,8 +17,8 @@ var classSubject = kit.Subject{
 	Name: "class",
 	Routes: []kit.Route{
 		{Path: "/classes", Show: showClasses, Actions: kit.Actions{
-			"consent":  kit.SignForm[wish.ConsentToClass](kit.NoID),
-			"withdraw": kit.SignForm[wish.WithdrawClassConsent](kit.NoID),
+			"consent":  kit.SignForm[people.ConsentToClass](kit.NoID),
+			"withdraw": kit.SignForm[people.WithdrawClassConsent](kit.NoID),
 		}},
 		{Path: "/classes/{id}", Show: showClasses},
 	},
@@ -51,11 +51,11 @@ func showClasses(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 // ChangePath returns the address of the form that changes c, with its current terms filled in.
 func (classesPage) ChangePath(c api.MemberClass) string {
 	query := url.Values{
-		"what": {proposal.EffectClass}, "name": {c.Name}, "vote": {wish.Voting}, "unit": {c.Unit},
+		"what": {proposal.EffectClass}, "name": {c.Name}, "vote": {people.Voting}, "unit": {c.Unit},
 		"dues": {shared.PresetAmount(c.Dues)}, "limit": {shared.PresetAmount(c.Limit)},
 	}
 	if !c.Votes {
-		query.Set("vote", wish.NonVoting)
+		query.Set("vote", people.NonVoting)
 	}
 	return "/decisions/new?" + query.Encode()
 }

@@ -2,7 +2,7 @@ package people
 
 import (
 	"coop/crdt/coop"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -20,7 +20,7 @@ func showPrivateDetails(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func savePrivateDetails(v *kit.Request) (string, error) {
-	next, err := v.SignAndConfirm(wish.SavePrivateDetails{
+	next, err := v.SignAndConfirm(people.SavePrivateDetails{
 		Who: v.PathValue("id"), LegalName: v.Edited("legal-name"), Address: v.Edited("address"),
 		Phone: v.Edited("phone"), Email: v.Edited("email"), Notes: v.Edited("notes"),
 	}, v.Say("The private details are saved."), "")

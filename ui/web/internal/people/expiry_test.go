@@ -6,8 +6,10 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -16,8 +18,8 @@ func leaverInDebt(t *testing.T, fields ...string) (ana *nodetest.House, bosPage 
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo := others[0]
 	bosPage, id := webtest.PageOfPerson(bo), bo.See().Me.ID
-	bo.Does(wish.SaveProfile{Contact: new("14 Alder Row")})
-	bo.Does(wish.Pay{Who: "treasury", Amount: "5 euro"})
+	bo.Does(people.SaveProfile{Contact: new("14 Alder Row")})
+	bo.Does(payments.Pay{Who: "treasury", Amount: "5 euro"})
 	nodetest.AwaitSame(ana, bo)
 	webtest.OpenAsMember(t, bo).Post("/settings", append(fields, "do", "leave", "coop", "Willow Street")...)
 	webtest.AwaitGone(ana, id)
@@ -25,7 +27,7 @@ func leaverInDebt(t *testing.T, fields ...string) (ana *nodetest.House, bosPage 
 }
 
 func awaitErased(h *nodetest.House) {
-	h.Await("an erasure", func(v *desk.View) bool { return v.State.Erased.Len() == 1 })
+	h.Await("an erasure", func(v *view.View) bool { return v.State.Erased.Len() == 1 })
 }
 
 func forgetForms(t *testing.T, covered map[string]bool) {
@@ -38,7 +40,7 @@ func TestLeaversProfileGoesWhenTheDebtIsPaid(t *testing.T) {
 	ana, bosPage := leaverInDebt(t)
 	a := webtest.OpenAsMember(t, ana)
 	pageSays(t, a, bosPage, "14 Alder Row", true)
-	ana.Does(wish.Pay{Who: "Bo", Amount: "5 euro"})
+	ana.Does(payments.Pay{Who: "Bo", Amount: "5 euro"})
 	awaitErased(ana)
 	pageSays(t, a, bosPage, "14 Alder Row", false)
 }
@@ -56,11 +58,11 @@ func TestLeaversProfileGoesWhenTheyAsk(t *testing.T) {
 func TestRefusedGuestsAnswersAreErased(t *testing.T) {
 	tier.Long(t)
 	ana, bo := welcomingCoop(t)
-	bo.Does(wish.AnswerQuestions{Text: "I was ill"})
+	bo.Does(people.AnswerQuestions{Text: "I was ill"})
 	current, _ := bo.See().State.People.CurrentAgreement()
-	bo.Does(wish.AcceptAgreement{Agreement: current.Decision.String()})
+	bo.Does(people.AcceptAgreement{Agreement: current.Decision.String()})
 	nodetest.AwaitSame(ana, bo)
-	ana.Votes(ana.Does(wish.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}}), "no")
+	ana.Votes(ana.Does(decide.OpenProposal{Title: "Bo", Effects: []string{"members:Bo"}}), "no")
 	awaitErased(bo)
 	if page := webtest.OpenAsMember(t, ana).Get(webtest.PageOfPerson(bo)); strings.Contains(page, "I was ill") {
 		t.Error("the answers are still shown")

@@ -11,8 +11,10 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/menu"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -47,7 +49,7 @@ func findHelperChoices(pr *api.Presenter, withoutDevice bool, but record.ID) (c 
 	}
 	slices.Sort(c.Roles)
 	c.People, c.Roles = kit.SortedByName(pr.People(ids)), slices.Compact(c.Roles)
-	for _, total := range wish.UsualTotals(pr.State.People) {
+	for _, total := range people.UsualTotals(pr.State.People) {
 		limit := api.Amount{Unit: total.Unit}
 		u, _ := pr.State.People.Unit(total.Unit)
 		if withoutDevice {
@@ -129,12 +131,12 @@ func (f peopleHelpers) ScopeLabel(scope string) template.HTML {
 // postedLimits reads the totals whose fields' names start with prefix.
 func postedLimits(v *kit.Request, prefix string) (limits []string, err error) {
 	err = v.ReadView(func(pr *api.Presenter) error {
-		for _, code := range desk.Units(pr.State) {
+		for _, code := range view.Units(pr.State) {
 			name := prefix + "limit-" + code
 			if v.Typed(name) == "" {
 				continue
 			}
-			u, n, err := wish.ReadAmount(pr.State, v.Typed(name), code)
+			u, n, err := command.ReadAmount(pr.State, v.Typed(name), code)
 			if err != nil {
 				return reason.New("helper/limit", name, err)
 			}
@@ -145,7 +147,7 @@ func postedLimits(v *kit.Request, prefix string) (limits []string, err error) {
 	return limits, err
 }
 
-func postedPowers(v *kit.Request) (p wish.Powers, err error) {
+func postedPowers(v *kit.Request) (p people.Powers, err error) {
 	if p.May = v.PostForm["may"]; len(p.May) == 0 {
 		return p, reason.New("helper/no-scope")
 	}
@@ -158,17 +160,17 @@ func addHelper(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := wish.AddHelper{Helper: v.Typed("helper"), Of: v.PathValue("id"), Powers: p}
+	cmd := people.AddHelper{Helper: v.Typed("helper"), Of: v.PathValue("id"), Powers: p}
 	return v.SignAndConfirm(cmd, v.Say("The helper can now use this account."), "")
 }
 
 func renewHelper(v *kit.Request) (string, error) {
-	cmd := wish.RenewHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
+	cmd := people.RenewHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
 	return v.SignAndConfirm(cmd, v.Say("The whole total is available again."), "")
 }
 
 func removeHelper(v *kit.Request) (string, error) {
-	cmd := wish.RemoveHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
+	cmd := people.RemoveHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
 	done := v.Say("The helper was removed. Their baskets, standing orders and deals remain.")
 	_ = v.ReadView(func(pr *api.Presenter) error { // the command reports the same errors
 		owner, _ := pr.FindPerson(cmd.Of)
@@ -182,11 +184,11 @@ func removeHelper(v *kit.Request) (string, error) {
 }
 
 func countersign(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/payments/", wish.Accept{Payment: v.Typed("id")})
+	return v.SignAndOpen("/payments/", payments.Accept{Payment: v.Typed("id")})
 }
 
 func changeMember(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[wish.ChangeMember](v, "who")
+	cmd, err := kit.DecodeForm[people.ChangeMember](v, "who")
 	if err != nil {
 		return "", err
 	}
@@ -194,7 +196,7 @@ func changeMember(v *kit.Request) (string, error) {
 }
 
 func objectToLink(v *kit.Request) (string, error) {
-	return v.Sign(wish.ObjectToLink{Who: v.PathValue("id"), Withdraw: v.Typed("withdraw") != ""})
+	return v.Sign(people.ObjectToLink{Who: v.PathValue("id"), Withdraw: v.Typed("withdraw") != ""})
 }
 
 // inviteHousehold creates the invitation, which the page for invitations then shows.
@@ -204,7 +206,7 @@ func inviteHousehold(v *kit.Request) (string, error) {
 		return "", err
 	}
 	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.InviteHouseholdRoute,
-		wish.Powers{Limits: limits})
+		people.Powers{Limits: limits})
 	v.PostForm.Set("code", made.Code)
 	return kit.ShowAgain, err
 }
@@ -214,7 +216,7 @@ func showDevicelessForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func proposeDeviceless(v *kit.Request) (_ string, err error) {
-	cmd := wish.ProposeWithoutDevice{Names: v.TypedLines("names"), Helpers: []string{v.Typed("helper")}}
+	cmd := people.ProposeWithoutDevice{Names: v.TypedLines("names"), Helpers: []string{v.Typed("helper")}}
 	if cmd.Powers, err = postedPowers(v); err != nil {
 		return "", err
 	}

@@ -8,7 +8,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
-	"coop/node/desk"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -65,7 +67,7 @@ func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 		d.Month = month
 	}
 	for _, who := range d.recipients(pr, r.URL.Query()) {
-		for i, unit := range desk.Units(pr.State) {
+		for i, unit := range view.Units(pr.State) {
 			if i > 0 && pr.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: who.ID}).Entries == 0 {
 				continue
 			}
@@ -88,8 +90,8 @@ func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 func showHelperNotices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d printPage
 	var meetings []printedNotice
-	for _, m := range pr.ComingMeetings() {
-		agenda, _ := pr.MeetingText(m.Doc, m.Agenda) // the notice is still needed if that cannot be read
+	for _, m := range people.ComingMeetings(pr.View) {
+		agenda, _ := decide.MeetingText(pr.View, m.Doc, m.Agenda) // the notice is still needed if that cannot be read
 		n := printedNotice{Title: m.Title, Place: m.Place, Text: agenda, At: time.UnixMilli(m.Start)}
 		for _, p := range pr.OpenProposals() {
 			if pr.State.Proposals.PollOf(p.ID).Meeting == m.ID {
@@ -103,7 +105,7 @@ func showHelperNotices(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 			n.To = who
 			d.Notices = append(d.Notices, n)
 		}
-		for _, open := range pr.OpenAbout(who.ID) {
+		for _, open := range people.OpenAbout(pr.View, who.ID) {
 			p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: open.ID.String()})
 			if err != nil {
 				return out, err

@@ -1,7 +1,8 @@
 package people
 
 import (
-	"coop/node/desk"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -39,23 +40,23 @@ var helperSubject = kit.Subject{
 	Tasks: helperTaskStyles,
 }
 
-func helperTaskStyles(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+func helperTaskStyles(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 	helping := f.Say("People you help")
 	overseeing := kit.TaskStyle{Heading: f.Say("Helpers"), Path: func(t api.Task) string {
 		return helpersPath + "/" + t.People[0].ID.String()
 	}}
-	return map[desk.TaskKind]kit.TaskStyle{
-		desk.TaskHelp: {Heading: helping, Action: f.Say("Use this account"), Path: func(t api.Task) string {
+	return map[view.TaskKind]kit.TaskStyle{
+		people.TaskHelp: {Heading: helping, Action: f.Say("Use this account"), Path: func(t api.Task) string {
 			return "/?" + kit.ActingField + "=" + t.People[0].ID.String()
 		}},
-		desk.TaskPrintStatements: {Heading: helping, Action: f.Say("Print statements"), Path: func(api.Task) string {
+		people.TaskPrintStatements: {Heading: helping, Action: f.Say("Print statements"), Path: func(api.Task) string {
 			return helperStatementsPath + "?month=" +
 				shared.StartOfMonth(f.Time.Local()).AddDate(0, -1, 0).Format(monthValue)
 		}},
-		desk.TaskPrintNotice: {
+		people.TaskPrintNotice: {
 			Heading: helping, Action: f.Say("Print notices"), Path: kit.FixedPath(helperNoticesPath),
 		},
-		desk.TaskCountersign: overseeing, desk.TaskRenewHelper: overseeing, desk.TaskConfirmChange: overseeing,
-		desk.TaskDecideLink: overseeing,
+		people.TaskCountersign: overseeing, people.TaskRenewHelper: overseeing, people.TaskConfirmChange: overseeing,
+		people.TaskDecideLink: overseeing,
 	}
 }

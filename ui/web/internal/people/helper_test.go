@@ -9,8 +9,12 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -20,10 +24,10 @@ import (
 func helpedCoop(t *testing.T) (ana, bo *nodetest.House, lind string) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo = others[0]
-	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
+	ana.Does(people.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
 	webtest.PassOpen("Lind", ana, bo)
-	bo.Does(wish.OnBehalfOf("Mrs Lind", wish.Pay{Who: "treasury", Amount: "45 hour"}))
-	bo.Does(wish.Request{Who: "Mrs Lind", Amount: "1 hour"})
+	bo.Does(command.OnBehalfOf("Mrs Lind", payments.Pay{Who: "treasury", Amount: "45 hour"}))
+	bo.Does(payments.Request{Who: "Mrs Lind", Amount: "1 hour"})
 	nodetest.AwaitSame(ana, bo)
 	return ana, bo, member.DevicelessID(ana.See().State.People.Coop, "Mrs Lind").String()
 }
@@ -36,9 +40,9 @@ func TestPrintedStatementIsDated(t *testing.T) {
 
 func helperPages(t *testing.T, ctx context.Context) {
 	ana, bo, lind := helpedCoop(t)
-	ana.Does(wish.CallMeeting{Title: "AGM", Start: ana.Now().AddDate(0, 1, 0).Format(time.RFC3339), Agenda: "All", Secretary: "Bo"})
-	ana.Does(wish.OpenProposal{Title: "Less credit", Effects: []string{"credit-limit:Mrs Lind,5 hour"}})
-	ana.Does(wish.ChangeMember{Who: lind, What: member.ChangeResigned})
+	ana.Does(decide.CallMeeting{Title: "AGM", Start: ana.Now().AddDate(0, 1, 0).Format(time.RFC3339), Agenda: "All", Secretary: "Bo"})
+	ana.Does(decide.OpenProposal{Title: "Less credit", Effects: []string{"credit-limit:Mrs Lind,5 hour"}})
+	ana.Does(people.ChangeMember{Who: lind, What: member.ChangeResigned})
 	nodetest.AwaitSame(ana, bo)
 	webtest.CheckPages(t, ctx, webtest.OpenTab(t, ctx, ana).User, map[string]string{
 		"helpers-of": "/helpers/" + lind, "helpers-new": "/helpers/new",
@@ -90,7 +94,7 @@ func TestHelperFormKeepsItsAccount(t *testing.T) {
 	house.Sleep(32 * 24 * time.Hour)
 	webtest.WantText(t, bo.Get("/"), "statements for the members you help")
 	ana.Sleep(32 * 24 * time.Hour)
-	ana.Does(wish.RemoveHelper{Helper: "Bo", Of: lind})
+	ana.Does(people.RemoveHelper{Helper: "Bo", Of: lind})
 	nodetest.AwaitSame(ana, house)
 	webtest.WantText(t, bo.Submit(second), "Bo may not act for Mrs Lind")
 }
@@ -99,21 +103,21 @@ func TestHelperFormKeepsItsAccount(t *testing.T) {
 func TestHouseholdsGetNoAdviceForGuests(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
-	admit := wish.ProposeWithoutDevice{Names: []string{"Mrs Lind", "Mr Oak"}, Helpers: []string{"Ana"}}
+	admit := people.ProposeWithoutDevice{Names: []string{"Mrs Lind", "Mr Oak"}, Helpers: []string{"Ana"}}
 	ana.Votes(ana.Does(admit), proposal.Yes)
 	a := webtest.OpenAsMember(t, ana)
 	webtest.CheckPageTexts(t, a, "/", "Available once someone has joined", "!tellers")
 
 	lind := nodetest.Join(t, street, ana.Code(0), "Mrs Lind")
 	street.Meet(ana, lind)
-	ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
+	ana.Await("the request", func(v *view.View) bool { return len(v.PendingJoins()) > 0 })
 	webtest.WantText(t, a.Post("/people", "do", "admit", "id", lind.See().Device.String(), "sure", "1"), "link their account")
 	lind.Await("joined", nodetest.Joined)
 	nodetest.AwaitSame(ana, lind)
 	webtest.WantText(t, webtest.OpenAsMember(t, lind).Get("/"), "Your account is not linked yet")
 	guest := lind.See().Me.ID.String()
-	ana.Refuses(wish.Endorse{Who: guest}, "deviceless/awaits-link")
-	ana.Refuses(wish.OpenProposal{Title: "Twice", Effects: []string{"members:" + guest}}, "deviceless/awaits-link")
+	ana.Refuses(people.Endorse{Who: guest}, "deviceless/awaits-link")
+	ana.Refuses(decide.OpenProposal{Title: "Twice", Effects: []string{"members:" + guest}}, "deviceless/awaits-link")
 
 	invitation := a.Post("/invites", "do", "household")
 	webtest.WantText(t, invitation, "share your basket and balance")
@@ -124,9 +128,9 @@ func TestAnyMemberIsAskedToRenewWhatCoversEveryOfficer(t *testing.T) {
 	t.Parallel()
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"role:sponsor"}})
+	ana.Does(people.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"role:sponsor"}})
 	webtest.PassOpen("Lind", ana, bo)
-	ana.Does(wish.OnBehalfOf("Mrs Lind", wish.Pay{Who: "treasury", Amount: "45 hour"}))
+	ana.Does(command.OnBehalfOf("Mrs Lind", payments.Pay{Who: "treasury", Amount: "45 hour"}))
 	nodetest.AwaitSame(ana, bo)
 	webtest.WantText(t, webtest.OpenAsMember(t, bo).Get("/"), "nearly used up")
 }
@@ -134,7 +138,7 @@ func TestAnyMemberIsAskedToRenewWhatCoversEveryOfficer(t *testing.T) {
 func TestSoleOfficerIsLedToAppointASecond(t *testing.T) {
 	t.Parallel()
 	ana, bo, lind := helpedCoop(t)
-	ana.Does(wish.ChangeMember{Who: "Mrs Lind", What: "resigned"})
+	ana.Does(people.ChangeMember{Who: "Mrs Lind", What: "resigned"})
 	p := webtest.OpenAsMember(t, ana)
 	webtest.CheckPageTexts(t, p, "/helpers/"+lind, "must confirm it", "Propose a membership admin")
 	nodetest.Decide([]string{"office:Bo,sponsor"}, ana, bo)
@@ -144,9 +148,9 @@ func TestSoleOfficerIsLedToAppointASecond(t *testing.T) {
 func TestHelperIsNotToldToRequestWhatADealPays(t *testing.T) {
 	t.Parallel()
 	ana, bo, lind := helpedCoop(t)
-	listing := bo.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Help"), Price: new("1 hour")}})
+	listing := bo.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Help"), Price: new("1 hour")}})
 	nodetest.AwaitSame(ana, bo)
-	_, err := bo.Do(t.Context(), wish.OnBehalfOf(lind, wish.RequestDeal{Listing: listing.String()}))
+	_, err := bo.Do(t.Context(), command.OnBehalfOf(lind, market.RequestDeal{Listing: listing.String()}))
 	if hint := api.ErrorIn(err, words.Speaker{Language: words.English}).Hint; !strings.Contains(hint, "n a deal, ask another of their helpers") {
 		t.Errorf("%v has the hint %q", err, hint)
 	}
@@ -156,11 +160,11 @@ func TestHelpersPagesUnderPrivacy(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	all := append(others, ana)
 	nodetest.Decide([]string{"bylaw:privacy=trades"}, all...)
-	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
+	ana.Does(people.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
 	webtest.PassOpen("Lind", all...)
-	others[0].Does(wish.OnBehalfOf("Mrs Lind", wish.Pay{Who: "treasury", Amount: "1 hour"}))
-	ana.Does(wish.Pay{Who: "Mrs Lind", Amount: "1 hour", Message: "Knitting"})
-	ana.Does(wish.Request{Who: "Mrs Lind", Amount: "2 hour", Message: "Shopping"})
+	others[0].Does(command.OnBehalfOf("Mrs Lind", payments.Pay{Who: "treasury", Amount: "1 hour"}))
+	ana.Does(payments.Pay{Who: "Mrs Lind", Amount: "1 hour", Message: "Knitting"})
+	ana.Does(payments.Request{Who: "Mrs Lind", Amount: "2 hour", Message: "Shopping"})
 	nodetest.AwaitSame(all...)
 	bo, chi := webtest.OpenAsMember(t, others[0]), webtest.OpenAsMember(t, others[1])
 	webtest.CheckPageTexts(t, bo, "/helpers/statements", "Knitting", "!Any other member")
@@ -173,12 +177,12 @@ func TestHelpersPagesUnderPrivacy(t *testing.T) {
 func TestOwnerIsAskedToRenewAHelperWhoApprovedMoney(t *testing.T) {
 	t.Parallel()
 	ana, bo, lind := helpedCoop(t)
-	ana.Does(wish.AddHelper{Helper: "Bo"})
+	ana.Does(people.AddHelper{Helper: "Bo"})
 	nodetest.AwaitSame(ana, bo)
-	bo.Does(wish.OnBehalfOf(lind, wish.Pay{Who: "Ana", Amount: "1 hour"}))
+	bo.Does(command.OnBehalfOf(lind, payments.Pay{Who: "Ana", Amount: "1 hour"}))
 	nodetest.AwaitSame(ana, bo)
 	home := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, home.Get("/"), "needs their access renewed")
-	ana.Does(wish.RenewHelper{Helper: "Bo"})
+	ana.Does(people.RenewHelper{Helper: "Bo"})
 	webtest.WantNoText(t, home.Get("/"), "needs their access renewed")
 }

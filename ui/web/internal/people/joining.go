@@ -1,7 +1,7 @@
 package people
 
 import (
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -13,7 +13,7 @@ func showJoining(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 
 // answerQuestions keeps the promise of the form that was shown, even if the bylaws have changed since.
 func answerQuestions(v *kit.Request) (string, error) {
-	return v.Sign(wish.AnswerQuestions{Text: v.Typed("text"), Private: v.Typed("private") != ""})
+	return v.Sign(people.AnswerQuestions{Text: v.Typed("text"), Private: v.Typed("private") != ""})
 }
 
 // profilesPage is a page of the profiles that match a search.
@@ -47,7 +47,7 @@ func editProfile(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 func saveProfile(v *kit.Request) (string, error) {
-	_, err := v.Do(wish.SaveProfile{
+	_, err := v.Do(people.SaveProfile{
 		Bio: v.Edited("bio"), Skills: v.Edited("skills"), Contact: v.Edited("contact"),
 	})
 	return "/people/profiles", err

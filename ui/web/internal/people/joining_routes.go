@@ -1,8 +1,8 @@
 package people
 
 import (
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -12,12 +12,12 @@ var joiningSubject = kit.Subject{
 	Name: "joining",
 	Routes: []kit.Route{
 		{Path: "/agreement", Show: showJoining, Actions: kit.Actions{
-			"accept": kit.SignForm[wish.AcceptAgreement](kit.NoID),
+			"accept": kit.SignForm[people.AcceptAgreement](kit.NoID),
 			"answer": answerQuestions,
 		}},
 		{Path: "/people/profiles", Show: listProfiles},
 		{Path: "/people/profile", Show: editProfile, Actions: kit.Actions{
-			"": saveProfile, "erase": kit.SignForm[wish.EraseProfile](kit.NoID),
+			"": saveProfile, "erase": kit.SignForm[people.EraseProfile](kit.NoID),
 		}},
 	},
 	Tab:         kit.PeopleMenu,
@@ -28,16 +28,16 @@ var joiningSubject = kit.Subject{
 			{Menu: kit.PeopleMenu, Path: "/agreement", Label: f.Say("Becoming a member")},
 		}
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		heading, joining := f.Say("Your membership"), kit.FixedPath("/agreement")
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskHearing: {Tab: kit.DecisionsMenu, Heading: heading, Action: f.Say("Read and respond")},
-			desk.TaskSuspended: {Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("View details"),
+		return map[view.TaskKind]kit.TaskStyle{
+			people.TaskHearing: {Tab: kit.DecisionsMenu, Heading: heading, Action: f.Say("Read and respond")},
+			people.TaskSuspended: {Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("View details"),
 				Path: func(api.Task) string { return "/people/" + f.Status.Me.ID.String() }},
-			desk.TaskAgreement: {
+			people.TaskAgreement: {
 				Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("Read the agreement"), Path: joining,
 			},
-			desk.TaskJoinQuestions: {
+			people.TaskJoinQuestions: {
 				Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("Answer the questions"), Path: joining,
 			},
 		}

@@ -10,26 +10,27 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
 // welcomingCoop returns a co-op with an agreement, questions and endorsements, its founder and a guest.
 func welcomingCoop(t *testing.T) (ana, bo *nodetest.House) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
-	id := ana.Does(wish.OpenProposal{Title: "How to join", Text: "We work **two hours** a month.", Effects: []string{
+	id := ana.Does(decide.OpenProposal{Title: "How to join", Text: "We work **two hours** a month.", Effects: []string{
 		"agreement:House rules", "bylaw:endorsements=1", "bylaw:join-questions=Why do you want to join?",
 	}})
-	ana.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+	ana.Does(decide.Vote{Proposal: id.String(), Option: "yes"})
 	nodetest.AwaitSame(ana, others[0])
 	return ana, others[0]
 }
 
 func joiningPages(t *testing.T, ctx context.Context) {
 	ana, bo := welcomingCoop(t)
-	bo.Does(wish.SaveProfile{Bio: new("New in the street."), Skills: new("Bike repair"), Contact: new("Flat 3")})
-	bo.Does(wish.AnswerQuestions{Text: "I like bread."})
+	bo.Does(people.SaveProfile{Bio: new("New in the street."), Skills: new("Bike repair"), Contact: new("Flat 3")})
+	bo.Does(people.AnswerQuestions{Text: "I like bread."})
 	nodetest.AwaitSame(ana, bo)
 	b := webtest.OpenAsMember(t, bo)
 	webtest.Run(t, ctx, webtest.Navigate(b.BaseURL+b.Server.Ticket()))
@@ -76,10 +77,10 @@ func TestGuestAnswersQuestionsAndBecomesAMember(t *testing.T) {
 	pageSays(t, b, "/news", "endorsed you", true)
 	current, _ := bo.See().State.People.CurrentAgreement()
 	b.Post("/agreement", "do", "accept", "agreement", current.Decision.String())
-	bo.Await("a member", func(v *desk.View) bool { return v.Me.Status == member.StatusMember })
+	bo.Await("a member", func(v *view.View) bool { return v.Me.Status == member.StatusMember })
 
 	b.Post("/people/profile", "do", "erase")
-	ana.Await("two profiles and the answers erased", func(v *desk.View) bool { return v.State.Erased.Len() == 3 })
+	ana.Await("two profiles and the answers erased", func(v *view.View) bool { return v.State.Erased.Len() == 3 })
 	pageSays(t, a, bosPage, "Flat", false)
 }
 
@@ -89,10 +90,10 @@ func TestSuspensionIsShownToThoseConcerned(t *testing.T) {
 	t.Parallel()
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dee")
 	all, dee := append(others, ana), others[2]
-	id := ana.Does(wish.OpenProposal{Title: "A pause", Days: 14, Effects: []string{"suspend:Dee,10"}}).String()
+	id := ana.Does(decide.OpenProposal{Title: "A pause", Days: 14, Effects: []string{"suspend:Dee,10"}}).String()
 	nodetest.AwaitSame(all...)
 	for _, h := range []*nodetest.House{ana, others[0], others[1]} {
-		h.Does(wish.Vote{Proposal: id, Option: "yes"})
+		h.Does(decide.Vote{Proposal: id, Option: "yes"})
 	}
 	nodetest.AwaitSame(all...)
 	pageSays(t, webtest.OpenAsMember(t, dee), "/", "proposes to suspend you", true)
@@ -100,7 +101,7 @@ func TestSuspensionIsShownToThoseConcerned(t *testing.T) {
 		for _, h := range all {
 			h.Sleep(days * 24 * time.Hour)
 		}
-		dee.Await(status.String(), func(v *desk.View) bool { return v.Me.Status == status })
+		dee.Await(status.String(), func(v *view.View) bool { return v.Me.Status == status })
 		nodetest.AwaitSame(all...)
 	}
 	pass(15, member.StatusResting)

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -18,14 +18,14 @@ func linkedCoop(t *testing.T) (chi, lind *nodetest.House, at string) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, all := others[0], append(others, ana)
 	nodetest.Decide([]string{"office:Bo,treasurer"}, all...)
-	ana.Does(wish.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
+	ana.Does(people.ProposeWithoutDevice{Title: "Lind", Names: []string{"Mrs Lind"}, Helpers: []string{"Bo"}})
 	webtest.PassOpen("Lind", all...)
 	lind = nodetest.Join(t, street, ana.Code(0), "Eva")
 	street.Meet(append(all, lind)...)
 	lind.Await("joined", nodetest.Joined)
 	for _, officer := range []*nodetest.House{ana, bo} {
 		nodetest.AwaitSame(append(all, lind)...)
-		officer.Does(wish.ChangeMember{Who: "Mrs Lind", What: member.ChangeLink, Guest: "Eva"})
+		officer.Does(people.ChangeMember{Who: "Mrs Lind", What: member.ChangeLink, Guest: "Eva"})
 	}
 	nodetest.AwaitSame(append(all, lind)...)
 	return others[1], lind, "/helpers/" + member.DevicelessID(ana.See().State.People.Coop, "Mrs Lind").String()

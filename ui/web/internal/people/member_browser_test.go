@@ -12,8 +12,9 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -44,12 +45,12 @@ func refuseJoinRequest(t *testing.T, ctx context.Context) {
 	for _, page := range []string{"/people", "/invites", "/", "/sync/stick"} {
 		applicant = nodetest.Join(t, street, code, "Bo")
 		street.Meet(ana, applicant)
-		ana.Await("the request", func(v *desk.View) bool { return len(v.Joins) == 1 })
+		ana.Await("the request", func(v *view.View) bool { return len(v.Joins) == 1 })
 		webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+page))
 		webtest.PressLabelled(t, ctx, "They don’t match: refuse")
 		webtest.AwaitMainText(t, ctx, "You refused the request from Bo.")
 		webtest.WantNoText(t, a.Get(page), "Bo wants to join")
-		applicant.Await("the refusal", func(v *desk.View) bool { return v.ShutOut != nil })
+		applicant.Await("the refusal", func(v *view.View) bool { return v.ShutOut != nil })
 	}
 	if n := ana.See().State.People.Members.Len(); n != 1 {
 		t.Errorf("the co-op has %d people, want 1", n)
@@ -95,11 +96,11 @@ func leftOwing(t *testing.T) (ana, former *nodetest.House, formerID string) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	former = others[0]
 	who := former.See().Me.ID
-	payment := former.Does(wish.Pay{Who: "Ana", Amount: "3.5", Unit: "hour", Note: "Fence"})
+	payment := former.Does(payments.Pay{Who: "Ana", Amount: "3.5", Unit: "hour", Note: "Fence"})
 	nodetest.AwaitSame(ana, former)
-	ana.Does(wish.Accept{Payment: payment.String()})
+	ana.Does(payments.Accept{Payment: payment.String()})
 	nodetest.AwaitSame(ana, former)
-	former.Does(wish.Leave{Coop: "Willow Street"})
+	former.Does(people.Leave{Coop: "Willow Street"})
 	webtest.AwaitGone(ana, who)
 	return ana, former, who.String()
 }
@@ -197,5 +198,5 @@ func TestJoinWithPastedMessage(t *testing.T) {
 		t.Errorf("the form carries %q, want %q", got, code)
 	}
 	jo.Post("/join", "code", message, "as", "Jo")
-	ana.Await("Jo's admission", func(v *desk.View) bool { return v.State.People.Members.Len() == 2 })
+	ana.Await("Jo's admission", func(v *view.View) bool { return v.State.People.Members.Len() == 2 })
 }

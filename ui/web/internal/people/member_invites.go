@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/parse"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/sync/fromhome/phoneaddr"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
@@ -192,7 +192,7 @@ func keepingCode(action func(*kit.Request) (string, error)) func(*kit.Request) (
 
 // RevokeInvitation revokes an invitation.
 func RevokeInvitation(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.TakeBackInvite{Invite: v.Typed("invite")},
+	return v.SignAndConfirm(people.TakeBackInvite{Invite: v.Typed("invite")},
 		v.Say("Invitation revoked. It can no longer be used."), "")
 }
 

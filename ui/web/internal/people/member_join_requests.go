@@ -7,8 +7,9 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -30,7 +31,7 @@ func joinRequests(pr *api.Presenter) (requestList, error) {
 // ApproveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
 // With the field "member", it also takes the step towards membership that the card announced.
 func ApproveRequest(v *kit.Request) (string, error) {
-	cmd := wish.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""}
+	cmd := people.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""}
 	var approved api.Newcomer
 	var isAdmin bool
 	err := v.ReadView(func(pr *api.Presenter) error {
@@ -92,12 +93,12 @@ func advanceMembership(v *kit.Request, guest api.Who) template.HTML {
 // supportGuest endorses a guest, or else proposes them as a member and votes yes.
 func supportGuest(v *kit.Request, guest string, endorse bool) error {
 	if endorse {
-		_, err := v.Do(wish.Endorse{Who: guest})
+		_, err := v.Do(people.Endorse{Who: guest})
 		return err
 	}
 	made, err := proposeAsMembers(v, []string{guest})
 	if err == nil {
-		_, err = v.Do(wish.CastBallot{Proposal: made.ID.String(), Choices: []string{"yes"}})
+		_, err = v.Do(decide.CastBallot{Proposal: made.ID.String(), Choices: []string{"yes"}})
 	}
 	return err
 }
@@ -109,7 +110,7 @@ func describeApproval(v *kit.Request, request api.Newcomer) template.HTML {
 		people := pr.State.People
 		device, _ := people.Devices.Get(request.ID)
 		guest, _ := people.Members.Get(device.Member)
-		_, partner = desk.HouseholdOf(people, guest)
+		_, partner = view.HouseholdOf(people, guest)
 		_, awaitsLink = people.Claims(guest)
 		return nil
 	})

@@ -5,8 +5,8 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
 	"coop/node/start"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -30,7 +30,7 @@ func TestApprovalTakesTheStepItAnnounces(t *testing.T) {
 		for i, s := range steps {
 			newcomer := nodetest.Join(t, street, invite.Code, []string{"Bo", "Chi"}[i])
 			street.Meet(ana, newcomer)
-			ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
+			ana.Await("the request", func(v *view.View) bool { return len(v.PendingJoins()) > 0 })
 			page := a.Get("/people")
 			webtest.WantText(t, page, s.announced)
 			form, _ := webtest.FillForm(t, "/people", page, "admit", "member", "1")
@@ -56,7 +56,7 @@ func TestApprovalWithoutTellersIsPending(t *testing.T) {
 		street.Part(ana)
 		chi := nodetest.Join(t, street, invite.Code, "Chi")
 		street.Meet(ana, chi)
-		ana.Await("the request", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
+		ana.Await("the request", func(v *view.View) bool { return len(v.PendingJoins()) > 0 })
 		page := webtest.OpenAsMember(t, ana).Post("/people", "do", "admit", "member", "1", "id", chi.See().Device.String())
 		webtest.WantText(t, page, want)
 	}

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/node/outside"
-	"coop/node/wish"
+	"coop/node/service/people"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -78,7 +78,9 @@ func showPerson(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if o, ok := pr.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
 		return kit.Page{Redirect: "/money/statement?who=" + id.String() + "&unit=" + o.Unit}, nil
 	}
-	d := personPage{Mine: id == pr.Me.ID, ShowsAccount: pr.SeesBalance(id), ReadsDetails: pr.ReadsDetailsOf(id)}
+	d := personPage{
+		Mine: id == pr.Me.ID, ShowsAccount: pr.SeesBalance(id), ReadsDetails: people.ReadsDetailsOf(pr.View, id),
+	}
 	d.Address = outside.AddressOf(&pr.State.Acts, id)
 	if d.Member, err = api.MemberRoute.Answer(pr, api.WhoRequest{Who: id.String()}); err != nil {
 		return out, err
@@ -126,7 +128,7 @@ func showPerson(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // forgetProfile records that a former member has asked for their profile to be erased.
 func forgetProfile(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.ForgetProfile{Who: v.PathValue("id")},
+	return v.SignAndConfirm(people.ForgetProfile{Who: v.PathValue("id")},
 		v.Say("The profile will be erased once the tellers have synced."), "")
 }
 

@@ -6,6 +6,8 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/proposal"
+	"coop/node/service/computer"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -39,12 +41,12 @@ func onlyAddedVotes(pr *api.Presenter, report api.Trouble) bool {
 	if report.Kind != string(coop.TroubleLate) {
 		return false
 	}
-	t, err := pr.FindTrouble(report.ID.String())
+	t, err := computer.FindTrouble(pr.View, report.ID.String())
 	if err != nil || t.More > len(t.Others) {
 		return false
 	}
-	for _, vote := range pr.SignedRecord(append([]record.ID{t.ID}, t.Others...)) {
-		if added, _ := pr.AddedVotes(proposal.VotedOn(vote.Record)); added[t.Person].ID != vote.ID {
+	for _, vote := range computer.SignedRecord(pr.View, append([]record.ID{t.ID}, t.Others...)) {
+		if added, _ := decide.AddedVotes(pr.View, proposal.VotedOn(vote.Record)); added[t.Person].ID != vote.ID {
 			return false
 		}
 	}

@@ -1,8 +1,9 @@
 package people
 
 import (
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/books"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -12,7 +13,7 @@ var peopleSubject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: "/people", Show: showPeople, Actions: kit.Actions{"admit": ApproveRequest, "refuse": RefuseRequest}},
 		{Path: "/people/{id}", Show: showPerson, Actions: kit.Actions{
-			"endorse": kit.SignForm[wish.Endorse]("who"), "forget": forgetProfile,
+			"endorse": kit.SignForm[people.Endorse]("who"), "forget": forgetProfile,
 		}},
 		{Path: "/people/register", Show: showRegister},
 		{Path: "/invites", Show: showInvitations,
@@ -32,15 +33,15 @@ var peopleSubject = kit.Subject{
 		"member/several": {"to", "who", "with"}, "handout": {"drive"},
 	},
 	NeedsComputer: []string{"/invites drive", "/invites serve", "/invites from-home", "/invites address"},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{
-			desk.TaskAdmit: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{
+			people.TaskAdmit: {
 				Tab: kit.PeopleMenu, Heading: f.Say("Join requests"), ID: "at-the-door", MorePath: kit.PeopleMenu,
 			},
-			desk.TaskFinalBalance: {
+			books.TaskFinalBalance: {
 				Heading: f.Say("Former members"), MorePath: kit.PeopleMenu, Describe: wordFinalBalanceTask,
 			},
-			desk.TaskProposeMembers: {Heading: f.Say("New guests"), Describe: wordNewGuestsTask},
+			people.TaskProposeMembers: {Heading: f.Say("New guests"), Describe: wordNewGuestsTask},
 		}
 	},
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -47,7 +47,7 @@ func ProposeGuests(v *kit.Request) (string, error) {
 	return v.Propose(cmd, kit.PeopleMenu)
 }
 
-func membersProposal(v *kit.Request, guests []string) (cmd wish.OpenProposal, err error) {
+func membersProposal(v *kit.Request, guests []string) (cmd decide.OpenProposal, err error) {
 	err = v.ReadView(func(at *api.Presenter) (err error) {
 		cmd, err = at.MembersProposal(guests)
 		return err

@@ -19,8 +19,10 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -81,7 +83,7 @@ func TestInvitationIsUsedApprovedAndRevoked(t *testing.T) {
 
 	bo := nodetest.Join(t, street, code, "Bo")
 	street.Meet(ana, bo)
-	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.Joins) > 0 })
+	ana.Await("Bo at the door", func(v *view.View) bool { return len(v.Joins) > 0 })
 	b := webtest.OpenAsMember(t, bo)
 	door := a.Get("/people")
 	_, request, _ := strings.Cut(b.Get("/"), `class="fingerprint">`)
@@ -108,7 +110,7 @@ func TestNamesakeNeedsExplicitApproval(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	second := nodetest.Join(t, street, ana.Code(0), "Во") // in Cyrillic
 	street.Meet(ana, second)
-	ana.Await("the other Bo at the door", func(v *desk.View) bool { return len(v.Joins) > 0 })
+	ana.Await("the other Bo at the door", func(v *view.View) bool { return len(v.Joins) > 0 })
 	page := a.Get("/people")
 	webtest.WantText(t, page, "Bo", "Approve anyway", "Refuse request")
 	request := webtest.FieldValue(t, page, "id")
@@ -149,13 +151,13 @@ func TestRequestsUnderOneNameCarryAWarning(t *testing.T) {
 	}
 	first := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, first)
-	ana.Await("Bo at the door", func(v *desk.View) bool { return len(v.Joins) == 1 })
+	ana.Await("Bo at the door", func(v *view.View) bool { return len(v.Joins) == 1 })
 	a := webtest.OpenAsMember(t, ana)
 	const namesake = "Another request also uses the name Bo"
 	webtest.WantNoText(t, a.Get("/people"), namesake)
 	second := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, first, second)
-	ana.Await("the other Bo at the door", func(v *desk.View) bool { return len(v.Joins) == 2 })
+	ana.Await("the other Bo at the door", func(v *view.View) bool { return len(v.Joins) == 2 })
 	for _, page := range []string{a.Get("/people"), a.Get("/")} {
 		if n := strings.Count(webtest.MainText(page), namesake); n != 2 {
 			t.Errorf("%d of two are told apart:\n%s", n, webtest.MainText(page))
@@ -170,7 +172,7 @@ func TestForwardedJoinRequestIsApproved(t *testing.T) {
 	chiara := nodetest.Join(t, street, ana.Code(0), "Chiara")
 	street.Part(ana)
 	street.Meet(bo, chiara)
-	bo.Await("Chiara at the door", func(v *desk.View) bool { return len(v.Joins) > 0 })
+	bo.Await("Chiara at the door", func(v *view.View) bool { return len(v.Joins) > 0 })
 	b := webtest.OpenAsMember(t, bo)
 	page := b.Get("/people")
 	webtest.WantText(t, page, "Chiara wants to join", "They match: forward to an admin")
@@ -194,8 +196,8 @@ func TestPersonPageShowsStatusAndActivity(t *testing.T) {
 	bo, chiara := others[0], others[1]
 	a := webtest.OpenAsMember(t, ana)
 	webtest.OpenAsMember(t, bo).Post("/offers/new", "kind", "offer", "title", "Bread")
-	ana.Does(wish.Pay{Who: "Bo", Amount: "1.5", Unit: "hour", Note: "Wheel trued."})
-	ana.Does(wish.Pay{Who: "Chiara", Amount: "2", Unit: "hour", Note: "Not for Bo."})
+	ana.Does(payments.Pay{Who: "Bo", Amount: "1.5", Unit: "hour", Note: "Wheel trued."})
+	ana.Does(payments.Pay{Who: "Chiara", Amount: "2", Unit: "hour", Note: "Not for Bo."})
 	nodetest.AwaitSame(ana, bo, chiara)
 	page := a.Get("/people/" + webtest.IDOf(bo))
 	webtest.WantText(t, page, "Guest Joined on", "approved by Ana", "No credit", "Bread", "From you to Bo", "Wheel trued.",
@@ -220,16 +222,16 @@ func TestPersonPageShowsStatusAndActivity(t *testing.T) {
 func TestRegisterIsShownAsOfADecision(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	nodetest.Decide([]string{"members:Bo"}, ana)
-	first := nodetest.Ask(ana, func(v *desk.View) (id record.ID) {
+	first := nodetest.Ask(ana, func(v *view.View) (id record.ID) {
 		for _, p := range v.State.Proposals.Proposals.All() {
-			if !desk.PartOfFounding(v.State, p) {
+			if !view.PartOfFounding(v.State, p) {
 				id = p.ID
 			}
 		}
 		return id
 	})
 	who := others[0].See().Me.ID
-	others[0].Does(wish.Leave{Coop: "Willow Street"})
+	others[0].Does(people.Leave{Coop: "Willow Street"})
 	webtest.AwaitGone(ana, who)
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/people/register"), "Ana Member", "Bo Left the co-op")
@@ -250,8 +252,8 @@ func TestCostlyProblemWarnsUntilSeen(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, phone)
 	street.Part(phone)
 	street.Part(bo)
-	bo.Does(wish.Pay{Who: "Ana", Amount: "8", Unit: "hour"})
-	phone.Does(wish.Pay{Who: "Chi", Amount: "8", Unit: "hour"})
+	bo.Does(payments.Pay{Who: "Ana", Amount: "8", Unit: "hour"})
+	phone.Does(payments.Pay{Who: "Chi", Amount: "8", Unit: "hour"})
 	street.Meet(ana, others[1], bo, phone)
 	nodetest.AwaitSame(ana, bo, phone)
 	if page := a.Get("/people"); !strings.Contains(page, `href="/trouble"`) {
@@ -271,11 +273,11 @@ func TestLateVoteIsListedAsHarmless(t *testing.T) {
 	bo := others[0]
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/trouble"), "No problems need your attention.")
-	about := ana.Does(wish.OpenProposal{Title: "Bo keeps the books", Effects: []string{"office:Bo,treasurer"}}).String()
+	about := ana.Does(decide.OpenProposal{Title: "Bo keeps the books", Effects: []string{"office:Bo,treasurer"}}).String()
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
-	ana.Does(wish.Vote{Proposal: about, Option: "no"})
-	late := bo.Does(wish.Vote{Proposal: about, Option: "no", Reason: "Oh"}).String()
+	ana.Does(decide.Vote{Proposal: about, Option: "no"})
+	late := bo.Does(decide.Vote{Proposal: about, Option: "no", Reason: "Oh"}).String()
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
 	if page := a.Get("/people"); strings.Contains(page, "attention") {
@@ -329,7 +331,7 @@ func TestPagesRenderRandomRecords(t *testing.T) {
 		checkIDs(t, p.Get(path))
 	}
 	for _, id := range signed {
-		held := nodetest.Ask(h, func(v *desk.View) bool { _, held := v.Coop.History().Find(id); return held })
+		held := nodetest.Ask(h, func(v *view.View) bool { _, held := v.Coop.History().Find(id); return held })
 		if held { // the other IDs are people
 			p.Get("/records/" + id.String())
 		}
@@ -348,14 +350,14 @@ func TestPagesRenderRandomRecords(t *testing.T) {
 func problemPages(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo Lindqvist", "Chiara Ferrò", "Grzegorz Wójcik", "Hà Nguyễn")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
-	about := ana.Does(wish.OpenProposal{Title: "Bo keeps the books",
+	about := ana.Does(decide.OpenProposal{Title: "Bo keeps the books",
 		Effects: []string{"office:" + webtest.IDOf(bo) + ",treasurer"}}).String()
 	nodetest.AwaitSame(append(others, ana)...)
 	street.Part(bo)
 	for _, h := range append(others[1:], ana) {
-		h.Does(wish.Vote{Proposal: about, Option: "yes"})
+		h.Does(decide.Vote{Proposal: about, Option: "yes"})
 	}
-	late := bo.Does(wish.Vote{Proposal: about, Option: "no", Reason: "I did not know"}).String()
+	late := bo.Does(decide.Vote{Proposal: about, Option: "no", Reason: "I did not know"}).String()
 	street.Meet(append(others, ana)...)
 	nodetest.AwaitSame(append(others, ana)...)
 	second := nodetest.Join(t, street, ana.Code(0), "Bo Lindqvist")
@@ -363,13 +365,13 @@ func problemPages(t *testing.T, ctx context.Context) {
 	others[3].Close()
 	lost := nodetest.Join(t, street, ana.RecoveryCode("Hà Nguyễn"), "new desk")
 	street.Meet(ana, second, lost)
-	ana.Await("two at the door", func(v *desk.View) bool { return len(v.PendingJoins()) == 2 })
+	ana.Await("two at the door", func(v *view.View) bool { return len(v.PendingJoins()) == 2 })
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))
 	webtest.CheckPages(t, ctx, a, map[string]string{"door": "/people", "late": "/trouble/" + late, "record": "/records/" + late,
 		"troubles": "/trouble", "home-door": "/", "recover": "/decisions/new?what=recover"})
 	street.Part(ana)
-	ana.Await("alone", func(v *desk.View) bool { return len(v.Peers) == 0 })
-	ana.Does(wish.Pay{Who: webtest.IDOf(bo), Amount: "2", Unit: "hour", Note: "Fence"})
+	ana.Await("alone", func(v *view.View) bool { return len(v.Peers) == 0 })
+	ana.Does(payments.Pay{Who: webtest.IDOf(bo), Amount: "2", Unit: "hour", Note: "Fence"})
 	webtest.CheckPages(t, ctx, a, map[string]string{"alone": "/sync"})
 	webtest.CheckPages(t, ctx, a, map[string]string{"reseat": "/sync/others"})
 	code := url.Values{"do": {"poster"}, "code": {webtest.HiddenValue(a.Post("/invites"), "code")}}
@@ -409,7 +411,7 @@ func TestForwardedAndRecoveryRequestsCanBeRefused(t *testing.T) {
 	chiara := nodetest.Join(t, street, ana.Code(0), "Chiara")
 	street.Part(ana)
 	street.Meet(bo, chiara)
-	bo.Await("Chiara's request", func(v *desk.View) bool { return len(v.Joins) > 0 })
+	bo.Await("Chiara's request", func(v *view.View) bool { return len(v.Joins) > 0 })
 	forwarded := chiara.See().Device.String()
 	webtest.OpenAsMember(t, bo).Post("/people", "do", "admit", "id", forwarded)
 	street.Part(chiara)
@@ -417,7 +419,7 @@ func TestForwardedAndRecoveryRequestsCanBeRefused(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	impostor := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "Bo")
 	street.Meet(ana, impostor)
-	ana.Await("the recovery request", func(v *desk.View) bool { return len(v.Joins) > 0 })
+	ana.Await("the recovery request", func(v *view.View) bool { return len(v.Joins) > 0 })
 
 	a := webtest.OpenAsMember(t, ana)
 	webtest.WantText(t, a.Get("/people"), "Chiara wants to join", "Refuse request", "Bo asks to restore access")
@@ -437,8 +439,8 @@ func TestFormsOfferEveryone(t *testing.T) {
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	shift := webtest.DailyShift(ana)
-	ana.Votes(ana.Does(wish.ProposeWithoutDevice{Names: names, Helpers: []string{"Ana"}}), proposal.Yes)
-	ana.Await("the new members", func(v *desk.View) bool {
+	ana.Votes(ana.Does(people.ProposeWithoutDevice{Names: names, Helpers: []string{"Ana"}}), proposal.Yes)
+	ana.Await("the new members", func(v *view.View) bool {
 		return v.State.People.Members.Has(member.DevicelessID(v.State.People.Coop, last))
 	})
 	a := webtest.OpenAsMember(t, ana)
@@ -457,7 +459,7 @@ func invitationForms(t *testing.T, covered map[string]bool) {
 		t.Fatal(err)
 	}
 	a.Street.Meet(ana, nodetest.Join(t, a.Street, withApproval.Code, "Emre"))
-	ana.Await("Emre asks to join", func(v *desk.View) bool { return len(v.PendingJoins()) > 0 })
+	ana.Await("Emre asks to join", func(v *view.View) bool { return len(v.PendingJoins()) > 0 })
 	a.Send("/people", "admit")
 	a.Send("/invites", "back")
 }

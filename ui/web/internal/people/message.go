@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/desk"
+	"coop/node/service/messages"
+	"coop/node/service/networks"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -34,7 +36,7 @@ func listConversations(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 	} else {
 		d.ConversationsResponse, err = api.ConversationsRoute.Answer(pr, api.Nothing{})
 		d.Conversations = slices.DeleteFunc(d.Conversations, func(c api.Conversation) bool {
-			return !pr.HasConversation(c.With.ID)
+			return !messages.HasConversation(pr.View, c.With.ID)
 		})
 	}
 	return kit.Page{Template: "messages", Title: "Messages", Data: d, Style: "messages", Live: "conversations"}, err
@@ -54,29 +56,29 @@ type conversationPage struct {
 
 func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	with, nobody := pr.FindPerson(r.PathValue("id"))
-	about, err := desk.FindMessageSubject(pr.State, r.FormValue("about"))
+	about, err := messages.FindMessageSubject(pr.State, r.FormValue("about"))
 	if err := cmp.Or(nobody, err); err != nil {
 		return out, err
 	}
 	d := conversationPage{With: pr.People([]record.ID{with.ID})[0], About: pr.MessageSubject(about),
-		Muted: pr.Hears(desk.ConversationThread(with.ID)) == desk.Quiet}
+		Muted: pr.Hears(messages.ConversationThread(with.ID)) == view.Quiet}
 	q := api.MessagesRequest{With: with.ID.String(), Page: api.Page{After: r.Query("after"), Limit: messagesPerPage}}
 	if d.MessagesResponse, err = api.MessagesRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	slices.Reverse(d.Messages)
-	d.Later = len(pr.MessageRoles(with.ID, pr.State.TradeParties(about))) > 0
-	readers, refusal := pr.MessageReaders(with.ID, pr.State.TradeParties(about))
+	d.Later = len(messages.MessageRoles(pr.View, with.ID, pr.State.TradeParties(about))) > 0
+	readers, refusal := messages.MessageReaders(pr.View, with.ID, pr.State.TradeParties(about))
 	d.Readers = pr.People(readers)
 	if refusal != nil {
 		d.Refusal = pr.Error(refusal)
 	}
-	if warning := pr.ReplyWarning(with.ID); warning != nil {
+	if warning := networks.ReplyWarning(pr.View, with.ID); warning != nil {
 		d.Warning = pr.Error(warning)
 	}
 	out = kit.Page{Template: "conversation", Title: "Messages with {0}", TitleArg: with.Name, Data: d,
 		Style: "messages", Live: "conversation"}
-	if unread, _ := pr.Unread(with.ID); unread > 0 {
+	if unread, _ := messages.Unread(pr.View, with.ID); unread > 0 {
 		out.Opened = func() {
 			// if that fails, they only stay on Home
 			_, _ = kit.Call(r, api.ReadMessagesRoute, api.WhoRequest{Who: q.With})

@@ -6,8 +6,12 @@ import (
 	"time"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service/decide"
+	"coop/node/service/messages"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -15,24 +19,24 @@ func TestHelpersReplyStaysInTheMembersConversation(t *testing.T) {
 	t.Parallel()
 	_, ana, others := nodetest.Willow(t, false, "Bo", "Chi", "Dee")
 	bo, chi, dee, all := others[0], others[1], others[2], append(others, ana)
-	do := func(h *nodetest.House, cmd wish.Command) string {
+	do := func(h *nodetest.House, cmd command.Command) string {
 		t.Helper()
 		nodetest.AwaitSame(all...)
 		defer nodetest.AwaitSame(all...)
 		return h.Does(cmd).String()
 	}
-	admission := do(ana, wish.ProposeWithoutDevice{Names: []string{"Paz"}, Helpers: []string{"role:treasurer"}})
-	do(ana, wish.Vote{Proposal: admission, Option: "yes"})
-	paz, _ := desk.FindMember(ana.See().State, "Paz")
+	admission := do(ana, people.ProposeWithoutDevice{Names: []string{"Paz"}, Helpers: []string{"role:treasurer"}})
+	do(ana, decide.Vote{Proposal: admission, Option: "yes"})
+	paz, _ := view.FindMember(ana.See().State, "Paz")
 
-	do(dee, wish.SendMessage{To: "Paz", Text: "Can you mend a coat?"})
+	do(dee, messages.SendMessage{To: "Paz", Text: "Can you mend a coat?"})
 	webtest.CheckPageTexts(t, webtest.OpenAsMember(t, ana), "/messages/"+webtest.IDOf(dee), "future helpers")
-	do(ana, wish.SendMessage{To: "Dee", Text: "She can."})
-	do(ana, wish.SendMessage{To: "Dee", Text: "Bring thread."})
-	do(dee, wish.SendMessage{To: "Ana", Text: "How is your knee?"})
-	do(dee, wish.SendMessage{To: "Paz", Text: "Thank you."})
-	do(ana, wish.SendMessage{To: "Dee", Text: "Still swollen."})
-	do(ana, wish.EnterSlips{PrivateNotes: true, Slips: []wish.Slip{
+	do(ana, messages.SendMessage{To: "Dee", Text: "She can."})
+	do(ana, messages.SendMessage{To: "Dee", Text: "Bring thread."})
+	do(dee, messages.SendMessage{To: "Ana", Text: "How is your knee?"})
+	do(dee, messages.SendMessage{To: "Paz", Text: "Thank you."})
+	do(ana, messages.SendMessage{To: "Dee", Text: "Still swollen."})
+	do(ana, payments.EnterSlips{PrivateNotes: true, Slips: []payments.Slip{
 		{Day: ana.Now().AddDate(0, 0, -2).Format(time.DateOnly), From: "Paz", To: "Chi", Amount: "1", Note: "Ironing"},
 	}})
 	if strings.Contains(webtest.OpenAsMember(t, chi).Get("/messages"), `href="/messages/`+webtest.IDOf(ana)) {

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"coop/crdt/rules/member"
-	"coop/node/desk"
 	"coop/node/format/movein"
-	"coop/node/wish"
+	"coop/node/service"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -24,8 +24,8 @@ type moveInPage struct {
 }
 
 func showMoveIn(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	d := moveInPage{Sources: movein.Sources(), Units: desk.Units(pr.State)}
-	if cmd, ok := r.Result.(wish.MoveIn); ok {
+	d := moveInPage{Sources: movein.Sources(), Units: view.Units(pr.State)}
+	if cmd, ok := r.Result.(service.MoveIn); ok {
 		d.Helpers = newMemberChoices(pr)
 		preview, err := pr.PreviewMoveIn(cmd)
 		if err != nil {
@@ -55,7 +55,7 @@ func previewMove(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := wish.MoveIn{
+	cmd := service.MoveIn{
 		From: v.Typed("from"), File: file, Layout: shared.PostedLayout(v), Unit: v.Typed("unit"),
 		Supplier: v.Typed("supplier"), Assign: map[string]string{}, Details: v.Typed("details") != "",
 		Day: v.Typed("day"),
@@ -83,7 +83,7 @@ func importMove(v *kit.Request) (string, error) {
 	if _, err := previewMove(v); err != nil {
 		return "", err
 	}
-	q := api.MoveInRequest{MoveIn: v.Result.(wish.MoveIn)}
+	q := api.MoveInRequest{MoveIn: v.Result.(service.MoveIn)}
 	done, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.MoveInRoute, q)
 	switch {
 	case err != nil:
@@ -104,6 +104,6 @@ func importMove(v *kit.Request) (string, error) {
 
 // Assignable reports whether the user can still choose the account of a row.
 func (moveInPage) Assignable(r api.MovedRow) bool {
-	return r.Status != string(wish.MoveKnown) && r.Status != string(wish.MoveProposed) &&
-		(r.Status != string(wish.MoveEmpty) || strings.Trim(r.Amount, "0.") != "")
+	return r.Status != string(service.MoveKnown) && r.Status != string(service.MoveProposed) &&
+		(r.Status != string(service.MoveEmpty) || strings.Trim(r.Amount, "0.") != "")
 }

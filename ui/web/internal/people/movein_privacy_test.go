@@ -6,14 +6,14 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/service"
 	"coop/ui/web/internal/webtest"
 )
 
 func TestMovedInTransfersAreHiddenLikeOtherTrades(t *testing.T) {
 	c := webtest.NewTemplateCoop(t, "time-bank")
 	bo := c.Guest("Bo")
-	draft := c.Ana.Does(wish.MoveIn{From: "timeoverflow", File: []byte("Date,From,To,Post,Quantity\n" +
+	draft := c.Ana.Does(service.MoveIn{From: "timeoverflow", File: []byte("Date,From,To,Post,Quantity\n" +
 		"2025-10-05 10:00:00 +0200,Rosa (4),Wei (8),Lift to the clinic,2:00\n")}).String()
 	nodetest.AwaitSame(c.Ana, bo)
 	pages := webtest.OpenAsMember(t, bo)
@@ -41,7 +41,7 @@ func TestMovedInTransfersAreHiddenLikeOtherTrades(t *testing.T) {
 
 func TestRefusalsLeaveOutHiddenBalances(t *testing.T) {
 	c := webtest.NewTemplateCoop(t, "time-bank", "privacy=balances")
-	c.Ana.Votes(c.Ana.Does(wish.MoveIn{
+	c.Ana.Votes(c.Ana.Does(service.MoveIn{
 		From: "komunitin", File: []byte("code,name,balance\n1,Wei,13\n"), WithoutDevice: true,
 	}), "yes")
 	bo := c.Guest("Bo")

@@ -10,7 +10,7 @@ import (
 
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -32,8 +32,8 @@ func moveInPages(t *testing.T, ctx context.Context) {
 	packed := webtest.Evaluate[string](t, ctx, `document.querySelector('[name=packed]').value`)
 	webtest.Run(t, ctx, chromedp.SetValue(chromedp.CSS("#whose-3"), "Bo Lindqvist"))
 	webtest.PressLabelled(t, ctx, "Propose balances")
-	ana.Await("the proposal", func(v *desk.View) bool { return len(v.OpenProposals()) == 1 })
-	p := nodetest.Ask(ana, func(v *desk.View) proposal.Proposal { return *v.OpenProposals()[0] })
+	ana.Await("the proposal", func(v *view.View) bool { return len(v.OpenProposals()) == 1 })
+	p := nodetest.Ask(ana, func(v *view.View) proposal.Proposal { return *v.OpenProposals()[0] })
 	if len(p.Effects) != 2 || p.Title != "Opening balances from TimeOverflow" {
 		t.Errorf("%q has %d effects", p.Title, len(p.Effects))
 	}

@@ -12,9 +12,9 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/internal/product"
-	"coop/node/desk"
+	"coop/node/service/decide"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 	"coop/ui/web/internal/handout"
 	"coop/ui/web/internal/webtest"
 )
@@ -49,14 +49,14 @@ func TestUpgradeProposalNamesWhoWouldBeLockedOut(t *testing.T) {
 		last = nodetest.Join(t, street, ana.Code(0), name)
 		street.Meet(ana, last)
 		device := last.DataDir.Device().Public()
-		ana.Await("the announcement", func(*desk.View) bool {
-			return nodetest.Ask(ana, func(v *desk.View) int64 { return v.Coop.AnnouncedRules(device) }) == member.Rules
+		ana.Await("the announcement", func(*view.View) bool {
+			return nodetest.Ask(ana, func(v *view.View) int64 { return v.Coop.AnnouncedRules(device) }) == member.Rules
 		})
 	}
 	chi := last.DataDir.Device()
 	last.Close()
 	ana.HearsRules(chi, member.Rules-1)
-	id := ana.Does(wish.OpenProposal{Title: "Upgrade", Effects: []string{"rules:" + strconv.Itoa(member.Rules)}})
+	id := ana.Does(decide.OpenProposal{Title: "Upgrade", Effects: []string{"rules:" + strconv.Itoa(member.Rules)}})
 	page := "/decisions/" + id.String()
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get(page), "Not known to have updated Coop yet: Chi.")
 	ana.HearsRules(chi, member.Rules)

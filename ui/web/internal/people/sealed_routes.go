@@ -2,8 +2,9 @@ package people
 
 import (
 	"coop/crdt/rules/member"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/messages"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/kit"
 )
 
@@ -18,12 +19,12 @@ var sealedSubject = kit.Subject{
 	Routes: []kit.Route{
 		{Path: messagesPath, Show: listConversations},
 		{Path: messagesPath + "/{id}", Show: showConversation, Actions: kit.Actions{
-			"send": kit.SignForm[wish.SendMessage]("to"), "erase": kit.SignForm[wish.EraseMessage](kit.NoID),
+			"send": kit.SignForm[messages.SendMessage]("to"), "erase": kit.SignForm[messages.EraseMessage](kit.NoID),
 			"mute": muteMessages, "unmute": muteMessages,
 		}},
 		{Path: allDetailsPath, Show: listPrivateDetails},
 		{Path: "/people/{id}/details", Show: showPrivateDetails, Actions: kit.Actions{
-			"save": savePrivateDetails, "erase": kit.SignForm[wish.ErasePrivateDetails]("who"),
+			"save": savePrivateDetails, "erase": kit.SignForm[people.ErasePrivateDetails]("who"),
 		}},
 	},
 	Tab:       kit.PeopleMenu,
@@ -43,8 +44,8 @@ var sealedSubject = kit.Subject{
 		}
 		return links
 	},
-	Tasks: func(f kit.Frame) map[desk.TaskKind]kit.TaskStyle {
-		return map[desk.TaskKind]kit.TaskStyle{desk.TaskMessage: {
+	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
+		return map[view.TaskKind]kit.TaskStyle{messages.TaskMessage: {
 			Tab: kit.MessagesTab, Heading: f.Say("Messages"), MorePath: messagesPath,
 			Describe: func(f kit.Frame, c *kit.TaskCard) {
 				c.Title, c.Action = f.Say("{0} has written to you", kit.PlainName(c.People[0])), f.Say("Read message")

@@ -8,24 +8,29 @@ import (
 	"coop/crdt/reason"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/command"
+	"coop/node/service"
+	"coop/node/service/market"
+	"coop/node/service/messages"
+	"coop/node/service/payments"
+	"coop/node/service/people"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
 func sealedPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
-	do := func(h *nodetest.House, cmd wish.Command) string {
+	do := func(h *nodetest.House, cmd command.Command) string {
 		defer nodetest.AwaitSame(append(others, ana)...)
 		return h.Does(cmd).String()
 	}
 	nodetest.Decide([]string{"bylaw:privacy=balances"}, ana, bo)
-	repair := do(bo, wish.AddListing{Listing: webtest.ListingCalled("Bike repair")})
-	do(ana, wish.SendMessage{To: "Bo", Text: "Could you look at my brakes on Friday?", About: repair})
-	do(bo, wish.SendMessage{To: "Ana", Text: "Yes, come at six.\n14 Alder Row, second bell."})
-	do(bo, wish.SavePrivateDetails{LegalName: new("Bo Lindqvist"), Address: new("14 Alder Row"), Phone: new("555 0134")})
-	do(bo, wish.Request{Who: "Ana", Amount: "1", Message: "New brake pads"})
+	repair := do(bo, market.AddListing{Listing: webtest.ListingCalled("Bike repair")})
+	do(ana, messages.SendMessage{To: "Bo", Text: "Could you look at my brakes on Friday?", About: repair})
+	do(bo, messages.SendMessage{To: "Ana", Text: "Yes, come at six.\n14 Alder Row, second bell."})
+	do(bo, people.SavePrivateDetails{LegalName: new("Bo Lindqvist"), Address: new("14 Alder Row"), Phone: new("555 0134")})
+	do(bo, payments.Request{Who: "Ana", Amount: "1", Message: "New brake pads"})
 	request := ana.See().State.Ledger.Pending(ana.See().Me.ID)[0].ID.String()
 	a := webtest.SignIn(t, ctx, ana)
 	webtest.CheckPages(t, ctx, a, map[string]string{"home-message": "/", "messages": "/messages"})
@@ -54,9 +59,9 @@ func TestMessagesAreAnnouncedOncePerSender(t *testing.T) {
 		if got := strings.Count(webtest.MainText(a.Get("/")), "has written to you"); got != want {
 			t.Errorf("%s, Home has %d rows, want %d", when, got, want)
 		}
-		reminders := nodetest.Ask(others[1], func(v *desk.View) (n int) { // as the always-on node finds them
-			theirs := v.OfDevice(ana.DataDir.Device().Public(), ana.See().Ignored())
-			for _, item := range theirs.Reminders(func(r reason.Reason) string { return r.Error() }) {
+		reminders := nodetest.Ask(others[1], func(v *view.View) (n int) { // as the always-on node finds them
+			theirs := service.OfDevice(v, ana.DataDir.Device().Public(), service.Ignored(ana.See()))
+			for _, item := range service.Reminders(theirs, func(r reason.Reason) string { return r.Error() }) {
 				if item.Text == reason.New("task/message").Error() {
 					n++
 				}
@@ -67,21 +72,21 @@ func TestMessagesAreAnnouncedOncePerSender(t *testing.T) {
 			t.Errorf("%s, there are %d reminders without a name, want %d", when, reminders, want)
 		}
 	}
-	first := bo.Does(wish.SendMessage{To: "Ana", Text: "<img src=x> שרה"})
-	bo.Does(wish.SendMessage{To: "Ana", Text: "The ladder"})
-	others[1].Does(wish.SendMessage{To: "Ana", Text: "Jam"})
+	first := bo.Does(messages.SendMessage{To: "Ana", Text: "<img src=x> שרה"})
+	bo.Does(messages.SendMessage{To: "Ana", Text: "The ladder"})
+	others[1].Does(messages.SendMessage{To: "Ana", Text: "Jam"})
 	wantRows("at first", 2)
 	webtest.CheckHarmless(t, withBo, a.Get(withBo))
 	wantRows("after reading", 1)
 	webtest.CheckPageTexts(t, a, "/messages?q=ladder", "The ladder", "!Jam")
 
 	a.Post(withBo, "do", "mute")
-	bo.Does(wish.SendMessage{To: "Ana", Text: "Again"})
-	bo.Does(wish.EraseMessage{ID: first.String()})
+	bo.Does(messages.SendMessage{To: "Ana", Text: "Again"})
+	bo.Does(messages.EraseMessage{ID: first.String()})
 	wantRows("while Bo is muted", 1)
 	webtest.CheckPageTexts(t, a, withBo, "Again", "!img src")
 	a.Post(withBo, "do", "unmute")
-	bo.Does(wish.SendMessage{To: "Ana", Text: "And again"})
+	bo.Does(messages.SendMessage{To: "Ana", Text: "And again"})
 	wantRows("afterwards", 2)
 }
 
@@ -104,10 +109,10 @@ func TestOpenFormKeepsPersonalFieldsThatWereSavedMeanwhile(t *testing.T) {
 	a := webtest.OpenAsMember(t, ana)
 	for _, c := range []struct {
 		page, do, field string
-		meanwhile       wish.Command
+		meanwhile       command.Command
 	}{
-		{webtest.PageOfPerson(ana) + "/details", "save", "phone", wish.SavePrivateDetails{Email: new("ana@alder")}},
-		{"/people/profile", "", "skills", wish.SaveProfile{Contact: new("ana@alder")}},
+		{webtest.PageOfPerson(ana) + "/details", "save", "phone", people.SavePrivateDetails{Email: new("ana@alder")}},
+		{"/people/profile", "", "skills", people.SaveProfile{Contact: new("ana@alder")}},
 	} {
 		form, _ := webtest.FillForm(t, c.page, a.Get(c.page), c.do, c.field, "555 0134")
 		ana.Does(c.meanwhile)

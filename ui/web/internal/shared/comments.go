@@ -3,7 +3,7 @@ package shared
 import (
 	"maps"
 
-	"coop/node/wish"
+	"coop/node/service/market"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -19,27 +19,27 @@ func WithComments(own kit.Actions) kit.Actions {
 
 // postComment posts a comment on the subject of the page.
 func postComment(v *kit.Request) (string, error) {
-	return v.SignAndOpen("#c-", wish.Comment{About: v.PathValue("id"), Text: v.Typed("text")})
+	return v.SignAndOpen("#c-", market.Comment{About: v.PathValue("id"), Text: v.Typed("text")})
 }
 
 func editComment(v *kit.Request) (string, error) {
 	id := v.Typed("id")
-	_, err := v.Do(wish.EditComment{ID: id, Text: v.Typed("new")})
+	_, err := v.Do(market.EditComment{ID: id, Text: v.Typed("new")})
 	return "#c-" + id, err
 }
 
 func withdrawComment(v *kit.Request) (string, error) {
-	return v.Sign(wish.WithdrawComment{ID: v.Typed("id")})
+	return v.Sign(market.WithdrawComment{ID: v.Typed("id")})
 }
 
 // HideContent is the action with which a moderator hides something for everyone.
 func HideContent(v *kit.Request) (string, error) {
-	return v.Sign(wish.Hide{ID: v.Typed("id"), Why: v.Typed("why")})
+	return v.Sign(market.Hide{ID: v.Typed("id"), Why: v.Typed("why")})
 }
 
 // UnhideContent undoes [HideContent].
 func UnhideContent(v *kit.Request) (string, error) {
-	return v.Sign(wish.Show{ID: v.Typed("id"), Why: v.Typed("why")})
+	return v.Sign(market.Show{ID: v.Typed("id"), Why: v.Typed("why")})
 }
 
 func hideLocally(v *kit.Request) (string, error) {

@@ -5,8 +5,7 @@ import (
 	"slices"
 
 	"coop/crdt/record"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -45,7 +44,7 @@ func (c CommentThread) Reacted() bool {
 }
 
 // Emojis returns the reactions that a member can choose.
-func (discussionHelpers) Emojis() []desk.Emoji { return desk.Emojis }
+func (discussionHelpers) Emojis() []decide.Emoji { return decide.Emojis }
 
 // EmojiLabel words a reaction.
 func (f discussionHelpers) EmojiLabel(name string) template.HTML {
@@ -56,11 +55,11 @@ func (f discussionHelpers) EmojiLabel(name string) template.HTML {
 }
 
 func replyToComment(v *kit.Request) (string, error) {
-	return v.SignAndOpen("#c-", wish.Reply{Comment: v.Typed("to"), Text: v.Typed("reply")})
+	return v.SignAndOpen("#c-", decide.Reply{Comment: v.Typed("to"), Text: v.Typed("reply")})
 }
 
 func reactToComment(v *kit.Request) (string, error) {
-	_, err := v.Do(wish.React{Comment: v.Typed("to"), Emoji: v.Typed("emoji")})
+	_, err := v.Do(decide.React{Comment: v.Typed("to"), Emoji: v.Typed("emoji")})
 	return "#c-" + v.Typed("to"), kit.IgnoreUnchanged(err)
 }
 

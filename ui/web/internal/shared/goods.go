@@ -4,7 +4,7 @@ import (
 	"html/template"
 	"time"
 
-	"coop/node/wish"
+	"coop/node/service/sales"
 	"coop/ui/web/internal/kit"
 )
 
@@ -67,6 +67,6 @@ func (f goodsHelpers) FieldLabel(field string) template.HTML {
 
 // PublishListings is the action that puts listings on the public site, or takes them off.
 func PublishListings(v *kit.Request) (string, error) {
-	cmd := wish.PublishListings{Listings: v.PostForm["listing"], Private: v.Typed("do") == "unpublish"}
+	cmd := sales.PublishListings{Listings: v.PostForm["listing"], Private: v.Typed("do") == "unpublish"}
 	return v.SignAndConfirm(cmd, v.Say("Saved. The storefront changes once this is confirmed."), "")
 }

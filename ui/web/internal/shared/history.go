@@ -10,7 +10,8 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/record"
 	"coop/crdt/text"
-	"coop/node/wish"
+	"coop/node/service/decide"
+	"coop/node/service/market"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -252,10 +253,10 @@ func RestoreVersion(v *kit.Request) (string, error) {
 		return "", err
 	}
 	if isListingPath(v) {
-		_, err := v.Do(wish.EditListing{ID: id, Restore: edit, Keep: keep, Base: base})
+		_, err := v.Do(market.EditListing{ID: id, Restore: edit, Keep: keep, Base: base})
 		return "/offers/" + id, kit.IgnoreUnchanged(err)
 	}
-	_, err = v.Do(wish.EditText{Draft: id, Restore: edit, Keep: keep, Base: base})
+	_, err = v.Do(decide.EditText{Draft: id, Restore: edit, Keep: keep, Base: base})
 	if err = kit.IgnoreUnchanged(err); err != nil {
 		return "", err
 	}

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/rules/ledger"
-	"coop/node/wish"
+	"coop/node/service/payments"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -42,12 +42,12 @@ type HoursEcho struct {
 // EchoHours returns how typed is read in unit. It returns nil if unit does not count hours or typed is invalid.
 func EchoHours(pr *api.Presenter, typed, unit string) *HoursEcho {
 	typed = strings.TrimSpace(typed)
-	u, n, err := wish.ReadPaymentAmount(pr.State, typed, unit)
+	u, n, err := payments.ReadPaymentAmount(pr.State, typed, unit)
 	if err != nil || !amount.IsHour(u.Code) {
 		return nil
 	}
 	read := api.Amount{Amount: ledger.FormatAmount(n, u), Unit: u.Code}
-	_, rounded := wish.RoundTime(typed, u)
+	_, rounded := payments.RoundTime(typed, u)
 	return &HoursEcho{Typed: typed, Read: read, Clock: clockSpelling(typed, u.Code), Rounded: rounded}
 }
 

@@ -7,8 +7,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/payments"
+	"coop/node/service/peers"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -19,7 +19,7 @@ type paymentHelpers struct{ kit.Frame }
 // AcceptListed accepts a payment, or pays a request, from a list.
 func AcceptListed(v *kit.Request) (string, error) {
 	id := v.Typed("id")
-	if _, err := v.Do(wish.Accept{Payment: id}); err != nil {
+	if _, err := v.Do(payments.Accept{Payment: id}); err != nil {
 		return "", err
 	}
 	p, err := kit.Call(v, api.PaymentRoute, api.IDRequest{ID: id})
@@ -36,7 +36,7 @@ func AcceptListed(v *kit.Request) (string, error) {
 
 // DeclineListed declines a payment or a request from a list.
 func DeclineListed(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(wish.Decline{Payment: v.Typed("id")}, v.Say("Declined. No money was moved."), "")
+	return v.SignAndConfirm(payments.Decline{Payment: v.Typed("id")}, v.Say("Declined. No money was moved."), "")
 }
 
 // BalanceTitle returns the heading for the balance of the account in use.
@@ -76,7 +76,7 @@ func (f paymentHelpers) Describe(p api.Payment) template.HTML {
 		return f.Say("{0} paid you {1}", payer, sum)
 	case p.Status == "accepted" && p.Committed:
 		return f.Say("Paid: {0} from {1} to {2}", sum, payer, payee)
-	case desk.Delivery(p.Delivery.State) == desk.DeliveryUnsent:
+	case peers.Delivery(p.Delivery.State) == peers.DeliveryUnsent:
 		return f.Say("Payment of {0} to {1}", sum, payee)
 	}
 	sent := f.Say("{0} sent from {1} to {2}", sum, payer, payee)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"coop/crdt/record"
+	"coop/node/service/messages"
 	"coop/ui/api"
 	"coop/ui/web/internal/kit"
 )
@@ -26,9 +27,10 @@ func NewTradeTalk(pr *api.Presenter, r *kit.Request, other record.ID) (t TradeTa
 		return t
 	}
 	t.Private = people.Bylaws.Discreet() || r.Typed("message") != ""
-	if readers, err := pr.MessageReaders(other, []record.ID{pr.Me.ID, other}); err == nil && other != pr.Own().Me.ID {
+	readers, err := messages.MessageReaders(pr.View, other, []record.ID{pr.Me.ID, other})
+	if err == nil && other != pr.Own().Me.ID {
 		t.With, t.Readers = &pr.People([]record.ID{other})[0], pr.People(readers)
-		t.Later = len(pr.MessageRoles(other, []record.ID{pr.Me.ID, other})) > 0
+		t.Later = len(messages.MessageRoles(pr.View, other, []record.ID{pr.Me.ID, other})) > 0
 	}
 	return t
 }

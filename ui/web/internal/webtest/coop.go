@@ -8,9 +8,14 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/command"
+	"coop/node/service/banking"
+	"coop/node/service/decide"
+	"coop/node/service/market"
+	"coop/node/service/payments"
+	"coop/node/service/people"
 	"coop/node/start"
-	"coop/node/wish"
+	"coop/node/view"
 )
 
 // TemplateCoop is a co-op that Ana created from a template.
@@ -39,7 +44,7 @@ func (c TemplateCoop) Guest(name string) *nodetest.House {
 
 // AddBankAccount gives the co-op a bank account.
 func (c TemplateCoop) AddBankAccount() {
-	c.Ana.Votes(c.Ana.Does(wish.ProposeBankAccount{Name: "Current account", IBAN: BankIBAN}), "yes")
+	c.Ana.Votes(c.Ana.Does(banking.ProposeBankAccount{Name: "Current account", IBAN: BankIBAN}), "yes")
 }
 
 // IDOf returns the ID of a house's user.
@@ -47,16 +52,16 @@ func IDOf(h *nodetest.House) string { return h.See().Me.ID.String() }
 
 // AwaitGone waits until h has confirmed that a person left. AwaitSame would hang, since a former member stops syncing.
 func AwaitGone(h *nodetest.House, who record.ID) {
-	h.Await("that somebody left", func(v *desk.View) bool {
+	h.Await("that somebody left", func(v *view.View) bool {
 		m, _ := v.State.People.Members.Get(who)
 		return m.Gone() && len(v.State.Pending) == 0
 	})
 }
 
 // ListingCalled returns an offer with a title.
-func ListingCalled(title string) wish.Listing {
+func ListingCalled(title string) market.Listing {
 	kind := "offer"
-	return wish.Listing{Kind: &kind, Title: &title}
+	return market.Listing{Kind: &kind, Title: &title}
 }
 
 // Everyday is a co-op with some listings, a proposal and a payment, seen in Ana's browser.
@@ -77,18 +82,18 @@ func NewEveryday(t *testing.T, ctx context.Context) Everyday {
 	b.Post("/offers/new", "kind", "need", "title", "Help carrying flour upstairs", "price", "0.5 hour",
 		"text", "My back is not what it was. There is coffee at the top.")
 	nodetest.AwaitSame(append(others, ana)...)
-	others[1].Does(wish.Comment{
+	others[1].Does(market.Comment{
 		About: strings.TrimPrefix(bread, "/offers/"), Text: "Is there sesame in it? One of ours must not.",
 	})
 	nodetest.AwaitSame(append(others, ana)...)
 	b.Post(bread, "do", "say", "text", "None in the bread, and none in the oven on Fridays.")
-	others[0].Does(wish.OpenProposal{Title: "A second cargo bike for the Thursday round",
+	others[0].Does(decide.OpenProposal{Title: "A second cargo bike for the Thursday round",
 		Text:    "One bike makes the trip four times.",
 		Effects: []string{"budget:Bo,480 euro,a used cargo bike,3,30"}})
-	others[1].Does(wish.Pay{Who: "Ana", Amount: "1.5", Unit: "hour", Note: "Bike repair"})
+	others[1].Does(payments.Pay{Who: "Ana", Amount: "1.5", Unit: "hour", Note: "Bike repair"})
 	nodetest.AwaitSame(append(others, ana)...)
-	jam := ana.Does(wish.AddListing{Listing: ListingCalled("Jam")}).String()
-	ana.Does(wish.CloseListing{ID: jam})
+	jam := ana.Does(market.AddListing{Listing: ListingCalled("Jam")}).String()
+	ana.Does(market.CloseListing{ID: jam})
 	nodetest.AwaitSame(append(others, ana)...)
 	Run(t, ctx, Navigate(a.BaseURL+a.Server.Ticket()))
 	return Everyday{a, others[0], bread, mine, jam}
@@ -100,8 +105,8 @@ type SignedAsIs struct {
 	Body any
 }
 
-func (cmd SignedAsIs) Records(*wish.Author) ([]wish.Unsigned, error) {
-	return []wish.Unsigned{{Kind: cmd.Kind, Body: record.MarshalFields(cmd.Body)}}, nil
+func (cmd SignedAsIs) Records(*command.Author) ([]command.Unsigned, error) {
+	return []command.Unsigned{{Kind: cmd.Kind, Body: record.MarshalFields(cmd.Body)}}, nil
 }
 
 // PageOfPerson returns the path of the page about h's user.
@@ -109,7 +114,7 @@ func PageOfPerson(h *nodetest.House) string { return "/people/" + h.See().Me.ID.
 
 // BeginMeeting calls a meeting that began an hour ago, with Bo as its secretary.
 func BeginMeeting(h *nodetest.House) string {
-	return h.Does(wish.CallMeeting{
+	return h.Does(decide.CallMeeting{
 		Title: "General meeting", Start: h.Now().Add(-time.Hour).Format(time.RFC3339), Place: "Hall | <b>2</b>",
 		Agenda: "1. The roof\n2. Any other business", Secretary: "Bo",
 	}).String()
@@ -120,12 +125,12 @@ func BeginMeeting(h *nodetest.House) string {
 func MemberWithTasks(t *testing.T) *nodetest.House {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
-	chiara.Does(wish.Pay{Who: "treasury", Amount: "34.40", Unit: "euro"})
+	chiara.Does(payments.Pay{Who: "treasury", Amount: "34.40", Unit: "euro"})
 	nodetest.AwaitSame(ana, bo, chiara)
 	nodetest.Decide([]string{"budget:Bo,12 euro,Paint for the shed,0,0"}, ana, bo)
 	nodetest.AwaitSame(ana, bo, chiara)
-	chiara.Does(wish.Leave{Coop: "Willow Street"})
-	ana.Await("Chiara has left", func(v *desk.View) bool { return len(v.State.People.Voters()) == 2 })
+	chiara.Does(people.Leave{Coop: "Willow Street"})
+	ana.Await("Chiara has left", func(v *view.View) bool { return len(v.State.People.Voters()) == 2 })
 	guest := nodetest.Join(t, street, ana.Code(0), "Dilnoza")
 	street.Meet(ana, guest)
 	guest.Await("joined", nodetest.Joined)

@@ -11,8 +11,12 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
-	"coop/node/wish"
+	"coop/node/service/banking"
+	"coop/node/service/market"
+	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/service/work"
+	"coop/node/view"
 )
 
 // MillList is a supplier's price list.
@@ -23,14 +27,14 @@ Mill Farm,cheese,Farm cheese,Dairy,14.00,kg,,,,NL
 `
 
 // SupplierFile returns a price list as a file to import.
-func SupplierFile(list string) (f wish.SupplierFile) {
+func SupplierFile(list string) (f orders.SupplierFile) {
 	f.File, f.Unit = []byte(list), "euro"
 	return f
 }
 
 // OpenMillOrder opens an order from a price list, and returns its ID once everyone has it.
 func OpenMillOrder(list string, houses ...*nodetest.House) string {
-	houses[0].Does(wish.OpenOrder{SupplierFile: SupplierFile(list), Title: "Week 20", Note: "Collect on Friday"})
+	houses[0].Does(orders.OpenOrder{SupplierFile: SupplierFile(list), Title: "Week 20", Note: "Collect on Friday"})
 	nodetest.AwaitSame(houses...)
 	return LatestOrder(houses[0]).ID.String()
 }
@@ -66,36 +70,36 @@ type PublicShop struct {
 func NewPublicShop(t *testing.T) PublicShop {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	s := PublicShop{BooksCoop: BooksCoop{Ana: ana, Bo: others[0], Chi: others[0]}}
-	ana.Does(wish.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"})
+	ana.Does(banking.ProposeBankAccount{Name: "Till", Cash: true, Unit: "euro"})
 	s.Till = PassOpen("Till", ana, s.Bo)
 	nodetest.Decide([]string{"storefront:address=shop.example.org,shelf=yes,about=yes"}, ana, s.Bo)
 	offer := func(title string) string {
 		l := ListingCalled(title)
 		l.Price = new("4 euro")
-		return ana.Does(wish.AddListing{Listing: l}).String()
+		return ana.Does(market.AddListing{Listing: l}).String()
 	}
 	bread, repair := offer("Bread"), offer("Repair")
 	s.Jam = "/offers/" + offer("Jam")
-	ana.Does(wish.SetStock{Listing: repair, Mode: "bookable"})
-	s.Do(ana, wish.PublishListings{Listings: []string{bread, repair}})
+	ana.Does(market.SetStock{Listing: repair, Mode: "bookable"})
+	s.Do(ana, sales.PublishListings{Listings: []string{bread, repair}})
 	return s
 }
 
 // Sell returns the page and the reference of a new sale.
-func (s PublicShop) Sell(items ...desk.SaleItem) (page, reference string) {
-	id := s.Ana.Does(wish.OpenSale{Items: items})
+func (s PublicShop) Sell(items ...view.SaleItem) (page, reference string) {
+	id := s.Ana.Does(sales.OpenSale{Items: items})
 	s.Sync()
 	x, _ := s.Ana.See().State.Sales.Sales.Get(id)
-	return "/sales/" + id.String(), desk.SaleReference(x.Source)
+	return "/sales/" + id.String(), view.SaleReference(x.Source)
 }
 
 // Request puts a customer's request for a repair on Ana's device, and returns its page.
 func (s PublicShop) Request(t *testing.T, name string) string {
 	var id record.ID
 	copy(id[:], name)
-	if err := s.Ana.Customers.Change(id, func(r *desk.Request) {
-		r.Received, r.Items = time.Now(), []desk.SaleItem{RepairInMay()}
-		r.Customer = desk.Customer{Name: name, Contact: "555-0100", Note: "<b>Ring twice"}
+	if err := s.Ana.Customers.Change(id, func(r *view.Request) {
+		r.Received, r.Items = time.Now(), []view.SaleItem{RepairInMay()}
+		r.Customer = view.Customer{Name: name, Contact: "555-0100", Note: "<b>Ring twice"}
 	}); err != nil {
 		t.Fatal(err)
 	}
@@ -103,14 +107,14 @@ func (s PublicShop) Request(t *testing.T, name string) string {
 }
 
 // RepairInMay returns an item that books a time.
-func RepairInMay() desk.SaleItem {
+func RepairInMay() view.SaleItem {
 	from := time.Date(2090, 5, 17, 10, 0, 0, 0, time.Local)
-	return desk.SaleItem{Product: "Repair", Quantity: 1, From: from, Until: from.Add(time.Hour)}
+	return view.SaleItem{Product: "Repair", Quantity: 1, From: from, Until: from.Add(time.Hour)}
 }
 
 // StockShelf has h put goods on the shelf.
 func StockShelf(h *nodetest.House) {
-	h.Does(wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{
+	h.Does(orders.StockShelf{Unit: "euro", Items: []orders.ShelfItem{
 		{Code: "rice", Name: "Basmati rice", Weighed: true, Price: "3.20", Add: "25 kg"},
 		{Code: "oil", Name: "Olive oil, 750 ml", Price: "8.90", Add: "6"},
 	}})
@@ -119,7 +123,7 @@ func StockShelf(h *nodetest.House) {
 // DailyShift opens a shift that took place yesterday and repeats in two days.
 func DailyShift(h *nodetest.House) string {
 	start := h.Now().AddDate(0, 0, -1).Format(time.DateOnly) + " 10:00"
-	return h.Does(wish.OpenShift{
+	return h.Does(work.OpenShift{
 		Title: "Unload the van", Start: start, End: "12:00", Points: 2, Dates: 3, Every: 3,
 	}).String()
 }

@@ -10,7 +10,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/internal/lab/nodetest"
-	"coop/node/wish"
+	"coop/node/command"
 	"coop/ui/api"
 )
 
@@ -217,7 +217,7 @@ func NewFormCoop(t *testing.T, covered map[string]bool) formCoop {
 func (c formCoop) AwaitAll() { nodetest.AwaitSame(append(slices.Clone(c.Others), c.House)...) }
 
 // ByBo has Bo execute a command, and returns the ID of its record once everyone has it.
-func (c formCoop) ByBo(cmd wish.Command) string {
+func (c formCoop) ByBo(cmd command.Command) string {
 	made := c.Others[0].Does(cmd)
 	c.AwaitAll()
 	return made.String()

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/nodetest"
-	"coop/node/desk"
+	"coop/node/view"
 )
 
 var wordValue = regexp.MustCompile(`=\pL+(&| |$)`)
@@ -48,7 +48,7 @@ func checkNames(t testing.TB, ctx context.Context, p *User, page string) {
 	if p.House == nil {
 		return
 	}
-	_ = p.Node.Read(ctx, func(v *desk.View) { // a closed node has no people
+	_ = p.Node.Read(ctx, func(v *view.View) { // a closed node has no people
 		if v.State == nil {
 			return
 		}

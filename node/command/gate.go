@@ -1,0 +1,24 @@
+package command
+
+// GatedRecords returns the statements of w. It is the gate for co-ops that must upgrade: they get only the commands
+// that [worksBeforeUpgrade] accepts, so all others can rely on the features of [coop/node/view.WorkingRules].
+func (a *Author) GatedRecords(cmd Command) ([]Unsigned, error) {
+	if err := a.CheckNewWork(); err != nil && !worksBeforeUpgrade(cmd) {
+		return nil, err
+	}
+	return cmd.Records(a)
+}
+
+// Upkeep is a command of the program's own that continues what people have begun, or that wraps another command.
+// It works under every version of the rules.
+type Upkeep func(*Author) ([]Unsigned, error)
+
+func (u Upkeep) Records(a *Author) ([]Unsigned, error) { return u(a) }
+
+func (Upkeep) WorksBeforeUpgrade() bool { return true }
+
+// worksBeforeUpgrade reports whether cmd declares that it is no new business; see [Command].
+func worksBeforeUpgrade(cmd Command) bool {
+	exempt, ok := cmd.(interface{ WorksBeforeUpgrade() bool })
+	return ok && exempt.WorksBeforeUpgrade()
+}

@@ -1,0 +1,89 @@
+package command
+
+import (
+	"slices"
+
+	"coop/crdt/document"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/crdt/rules/sealed"
+	"coop/node/seal"
+)
+
+// NamingInField returns an act whose body gets the ID of the preceding statement in field.
+func NamingInField(kind string, body any, field *record.ID) Unsigned {
+	return Unsigned{Kind: kind, Body: record.MarshalFields(body), Naming: func(doc record.ID) []byte {
+		*field = doc
+		return record.MarshalFields(body)
+	}}
+}
+
+// ReadPhotos parses names, or returns were if names is nil. A new photo must be stored
+// on this computer, because otherwise nobody could ever fetch it.
+func (a *Author) ReadPhotos(names *[]string, were []listing.Photo) (all []listing.Photo, err error) {
+	if names == nil {
+		return were, nil
+	}
+	for _, name := range *names {
+		p, err := listing.ParsePhoto(name)
+		if err == nil && !slices.Contains(were, p) && !(a.HasPhoto(p.Small) && a.HasPhoto(p.Large)) {
+			err = reason.New("photo/not-added")
+		}
+		if err != nil {
+			return nil, reason.New("field/wrong", "photos", err)
+		}
+		all = append(all, p)
+	}
+	return all, nil
+}
+
+// Seal returns the statement that creates a sealed text. A helper signs it in their own name.
+func (a *Author) Seal(to sealed.Address, text string) ([]Unsigned, error) {
+	body, err := seal.Text(a.Coop, a.Device, to, text)
+	if err != nil {
+		return nil, err
+	}
+	return []Unsigned{{Kind: document.KindCreate, Body: body, inOwnName: true}}, nil
+}
+
+func SingleRecord(kind string, body any) []Unsigned {
+	return []Unsigned{{Kind: kind, Body: record.Marshal(body)}}
+}
+
+// FieldRecord is like SingleRecord for a body that is a field list.
+func FieldRecord(kind string, body any) []Unsigned {
+	return []Unsigned{{Kind: kind, Body: record.MarshalFields(body)}}
+}
+
+// EditDocument returns the statement that applies the result of ops to a document. It
+// refuses an edit that changes nothing.
+func (a *Author) EditDocument(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Unsigned, error) {
+	v, ok := a.Coop.Library().Value(doc)
+	if !ok {
+		return nil, reason.New("document/none", doc.Short())
+	}
+	list, err := ops(v)
+	if err != nil {
+		return nil, err
+	}
+	if list = a.Coop.Library().Typed(doc, list); len(list) == 0 {
+		return nil, reason.New("document/nothing-changed")
+	}
+	return []Unsigned{a.EditRecord(doc, list)}, nil
+}
+
+// EditRecord returns an edit of a listing or comment. If the bodies of some of the
+// owner's records are still missing, the edit names its base version, because its
+// meaning could otherwise change when they arrive.
+func (a *Author) EditRecord(doc record.ID, ops []document.Op) Unsigned {
+	e := document.Edit{Doc: doc, Ops: ops}
+	if version := a.Coop.Library().Version(doc); a.Coop.HasHeaderOnly(a.Owner()) && len(version) <= record.MaxParents {
+		e.Base = version
+	}
+	return Unsigned{Kind: document.KindEdit, Body: e.Encode()}
+}
+
+func CreateDocument(schema string, ops []document.Op) []Unsigned {
+	return []Unsigned{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
+}

@@ -1,0 +1,270 @@
+package banking
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/sale"
+	"coop/node/command"
+	"coop/node/format/statement"
+	"coop/node/service/banking/reconcile"
+	"coop/node/service/debts"
+	"coop/node/service/payments"
+	"coop/node/service/tax"
+	"coop/node/view"
+)
+
+// EntryPurpose says what an entry of a bank account or cash box was for. In a change, what is omitted stays.
+type EntryPurpose struct {
+	// each is a category's code, name or number, with "=AMOUNT" in a split; one may omit that and gets the rest
+	Categories *[]string `json:"categories,omitempty"`
+	Shares     string    `json:"shares,omitempty"`   // the class of shares that the member buys with the money
+	Returned   bool      `json:"returned,omitempty"` // whether the bank took back the member's direct debit
+	Sale       string    `json:"sale,omitempty"`     // the reference or ID of the sale that it pays or refunds
+	payments.Attached
+}
+
+// side holds the fields that the signers of a line agree on, apart from its key.
+type side struct {
+	bank.Version
+	purpose bank.Purpose
+}
+
+// readSide applies what the user typed to the side of the line k, which is zero for a new line. A category without
+// a counter-account means the treasury.
+func readSide(a *command.Author, k bank.Key, s side, other string, w EntryPurpose) (_ side, err error) {
+	people, l := a.State.People, a.State.Ledger
+	account, _ := l.Owners.Get(k.Account)
+	owed, err := debts.FindDebts(a.State, other)
+	if err != nil {
+		return s, err
+	}
+	was := s
+	if payee, ok := debts.FindPayee(a.State, other); ok { // what it pays has its category already
+		other = payee
+		w.Categories = nil
+		s.purpose.Split = nil
+	}
+	if _, ok := view.ReferencedSale(a.State, statement.Line{Reference: other}); ok {
+		w.Sale, other = other, ""
+	}
+	named := strings.TrimSpace(other) != ""
+	if w.Sale != "" {
+		if s, err = saleSide(a, k, s, w.Sale); err != nil {
+			return s, err
+		}
+	} else if named {
+		w = keepForMember(a, k, was, other, w)
+		if s.Version, err = readOther(a, k, account.Unit, other, w.Returned); err != nil {
+			return s, err
+		}
+		s.purpose.Shares = ""
+		s.purpose.Returns = record.ID{}
+		s.purpose.Sale = record.ID{}
+	}
+	if w.Categories != nil {
+		s.purpose.Split, err = tax.ChangeSplit(a, s.purpose.Split, *w.Categories, account.Unit, k.Magnitude())
+		if err != nil {
+			return s, err
+		}
+	} else if !bank.TakesCategory(people.Coop, l, s.Other) {
+		s.purpose.Split = nil
+	}
+	unassigned := s.Other == record.ID{} || (s.Other == bank.SuspenseID(people.Coop) && s.Payout == record.ID{})
+	if !named && unassigned && len(s.purpose.Split) > 0 {
+		s.Other = people.Coop
+	}
+	if s.Other == (record.ID{}) {
+		return s, reason.New("bank/which-other")
+	}
+	if err := debts.CheckCategoryAllowed(a.State, k, s.Other); err != nil && len(s.purpose.Split) > 0 {
+		return s, err
+	}
+	if w.Shares != "" {
+		s.purpose.Shares = strings.ToLower(strings.TrimSpace(w.Shares))
+	}
+	if w.Returned && l.KindOf(s.Other) != ledger.OwnerSupplier && l.KindOf(s.Other) != ledger.OwnerPay {
+		if s.purpose.Returns, err = findReturned(a, k, s.Other); err != nil {
+			return s, err
+		}
+	}
+	s.purpose.Pays = readPays(a, k, was, s, owed)
+	return s, nil
+}
+
+// keepForMember completes w, so that a purchase of shares or a returned debit stays one when it moves to another
+// member. Naming the same member again makes it an ordinary top-up or payout.
+func keepForMember(a *command.Author, k bank.Key, was side, other string, w EntryPurpose) EntryPurpose {
+	id, _ := view.FindAccount(a.State, other)
+	m, ok := a.State.People.Members.Get(id)
+	if !ok || id == was.Other || w.Shares != "" || w.Returned {
+		return w
+	}
+	if m.Full() {
+		w.Shares = was.purpose.Shares
+	}
+	if was.purpose.Returns != (record.ID{}) {
+		_, w.Returned = a.State.Bank.Returnable(k, id)
+	}
+	return w
+}
+
+// readPays returns the debts that the line k names once its side changes from was to s. The user chose debts.
+func readPays(a *command.Author, k bank.Key, was, s side, owed []debts.Unpaid) []bank.Paid {
+	switch {
+	case k.N == 0 || s.Payout != record.ID{} || !s.purpose.TakesPays():
+		return nil
+	case len(owed) == 0 && s.Other == was.Other && was.purpose.TakesPays():
+		return was.purpose.Pays
+	}
+	account, _ := a.State.Ledger.Owners.Get(k.Account)
+	pays, _ := debts.NewPairer(a.State, account.Unit, k).Pair(k, s.Other, owed)
+	return pays
+}
+
+func readOther(a *command.Author, k bank.Key, unit, typed string, returned bool) (bank.Version, error) {
+	id, err := view.FindAccount(a.State, typed)
+	switch {
+	case returned:
+		return bank.Version{Other: id}, err
+	case a.State.Ledger.KindOf(id) == ledger.OwnerCapital:
+		return bank.Version{}, reason.New("bank/whose-shares")
+	}
+	return reconcile.NewMatcher(a.State, unit, reconcile.Memory{}).Choose(typed, k.Amount)
+}
+
+// BookLine signs one line, after the document with its description and receipts.
+func BookLine(
+	a *command.Author, account record.ID, line bank.LineBody, p bank.Purpose, w payments.Attached,
+) ([]command.Unsigned, error) {
+	return payments.WithAttached(a, w, p.Document, bank.KindBook, func(doc record.ID) any {
+		b := bank.BookBody{Account: account}
+		p.Document = doc
+		b.Add(line, p)
+		return b
+	})
+}
+
+// LineToBook is a line for [BookLines].
+type LineToBook struct {
+	bank.LineBody
+	Purpose     bank.Purpose
+	Description string // if set, it goes into a new document for the purpose
+}
+
+// BookLines signs lines under the account and import of head, and then its closing balance if it has one. Lines with
+// the same new description share a document and a record, because a record can only name the document directly
+// before it.
+func BookLines(a *command.Author, head bank.BookBody, lines []LineToBook) ([]command.Unsigned, error) {
+	const maxDescribed = 100 // lines with a document that fit a record; each debt that they name counts as one more
+	var all []command.Unsigned
+	bare, done := bank.BookBody{Account: head.Account, Import: head.Import}, make([]bool, len(lines))
+	var run []LineToBook
+	for i, l := range lines {
+		if l.Description == "" {
+			run = append(run, l)
+		}
+		if l.Description == "" || done[i] {
+			continue
+		}
+		var group []LineToBook
+		for j, size := i, 0; j < len(lines) && size < maxDescribed; j++ {
+			if o := lines[j]; !done[j] && o.Description == l.Description && o.Purpose.Document == l.Purpose.Document {
+				group, done[j], size = append(group, o), true, size+1+len(o.Purpose.Pays)
+			}
+		}
+		body := func(doc record.ID) any {
+			b := bare
+			for _, o := range group {
+				o.Purpose.Document = doc
+				b.Add(o.LineBody, o.Purpose)
+			}
+			return b
+		}
+		described, err := payments.WithAttached(a, payments.Described(l.Description), l.Purpose.Document,
+			bank.KindBook, body)
+		if err != nil {
+			return nil, err
+		}
+		all, run = append(append(all, packLines(bare, run)...), described...), nil
+	}
+	return append(all, packLines(head, run)...), nil
+}
+
+// packLines puts lines into as few records like head as hold them. The closing balance goes into the last one.
+func packLines(head bank.BookBody, lines []LineToBook) (all []command.Unsigned) {
+	const maxBytes = member.MaxFieldsLen - 128 // leaves room for the body's other fields
+	bare := bank.BookBody{Account: head.Account, Import: head.Import}
+	b, size := bare, 0
+	for _, l := range lines {
+		n := len(record.MarshalFields(l.LineBody)) + len(record.MarshalFields(l.Purpose))
+		if size += n; size > maxBytes || len(b.Lines) == bank.MaxLines {
+			all = append(all, command.FieldRecord(bank.KindBook, b)...)
+			b, size = bare, n
+		}
+		b.Add(l.LineBody, l.Purpose)
+	}
+	if b.Closing = head.Closing; len(b.Lines) == 0 && b.Closing == (bank.ClosingBody{}) {
+		return all
+	}
+	return append(all, command.FieldRecord(bank.KindBook, b)...)
+}
+
+// findReturned returns the top-up that the line k takes back. The rules know only posted ones, so it fails if one that
+// still waits fits better: the difference would be booked as the bank's fee.
+func findReturned(a *command.Author, k bank.Key, person record.ID) (record.ID, error) {
+	id, ok := a.State.Bank.Returnable(k, person)
+	if !ok {
+		return id, reason.New("bank/no-top-up", person)
+	}
+	posted, _ := a.State.Bank.LineOf(id)
+	for l := range a.State.Bank.WaitingLines(k.Account) {
+		if l.Versions[0].Other == person && l.Day <= k.Day && posted.Amount < l.Amount && l.Amount <= -k.Amount {
+			return id, reason.New("bank/top-up-waits", person, l.Day.String())
+		}
+	}
+	fee := -k.Amount - posted.Amount
+	if hasOtherPart(a, posted, fee) {
+		account, _ := a.State.Ledger.Owners.Get(k.Account)
+		return id, reason.New("bank/no-fee", posted.Day.String(), reason.Amount{N: fee, Unit: account.Unit})
+	}
+	return id, nil
+}
+
+// hasOtherPart reports whether a fee could be another top-up of the same person and day, as when one cheque was
+// divided between shares and dues.
+func hasOtherPart(a *command.Author, topUp bank.Line, fee int64) bool {
+	for l := range a.State.Bank.PostedLines(topUp.Account) {
+		if l.Day == topUp.Day && l.Key != topUp.Key && l.Versions[0].Other == topUp.Versions[0].Other &&
+			0 < l.Amount && l.Amount <= fee {
+			return true
+		}
+	}
+	return false
+}
+
+// readSaleLine tells a seller of a payment or refund, if the record n posted one of its payments.
+func readSaleLine(r *view.Notifier, n view.Notification, k bank.Key, x sale.Sale) {
+	sum := reason.Amount{N: k.Magnitude(), Unit: x.Unit}
+	what := reason.New("news/sale-paid", sum, view.SaleReference(x.Source))
+	if k.Amount < 0 {
+		what = reason.New("news/sale-refunded", sum, view.SaleReference(x.Source))
+	}
+	posted := func(id record.ID) bool { _, ok := postedBy(r, n, id); return ok }
+	if slices.ContainsFunc(r.State.Bank.PaymentsOf(k), posted) {
+		r.Notify(n, view.WhyAccount, x.ID, what)
+	}
+}
+
+// saleSide returns the side s of the line k after it is assigned to a sale.
+func saleSide(a *command.Author, k bank.Key, s side, typed string) (side, error) {
+	x, err := view.FindSale(a.State, typed)
+	purpose := debts.SalePurpose(x, k.Magnitude())
+	purpose.Document = s.purpose.Document
+	return side{bank.Version{Other: x.Payee}, purpose}, err
+}

@@ -1,0 +1,71 @@
+package billing
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
+	"coop/node/service/debts"
+	"coop/node/view"
+)
+
+// defaultDaysToPay applies to an invoice that was written elsewhere, for a customer who is not a client.
+const defaultDaysToPay = 30
+
+// OverdueInvoice is an issued invoice that is not paid in full after its due date.
+type OverdueInvoice struct {
+	invoice.Invoice
+	Due     bank.Day
+	Left    int64
+	Assumed bool // see [debts.Settlement]
+}
+
+// OverdueInvoices returns the overdue invoices, the earliest due first.
+func OverdueInvoices(v *view.View) []OverdueInvoice { return InvoicesDueBefore(v, v.Today()) }
+
+// InvoicesDueBefore returns the invoices that will be overdue on a day unless they are paid, the earliest due first.
+func InvoicesDueBefore(v *view.View, day bank.Day) (all []OverdueInvoice) {
+	s := v.State
+	for id, party := range s.Ledger.Owners.All() {
+		k := ledger.AccountKey{Unit: party.Unit, Owner: id}
+		if party.Kind != ledger.OwnerSupplier || !mayOwe(s, k) {
+			continue
+		}
+		for _, o := range new(debts.OwedCache).In(s, k) {
+			v, _ := s.Invoices.Invoices.Get(o.Cause)
+			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && due < day {
+				all = append(all, OverdueInvoice{v, due, -o.Left, o.Assumed})
+			}
+		}
+	}
+	slices.SortFunc(all, func(a, b OverdueInvoice) int {
+		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Rank, b.Rank))
+	})
+	return all
+}
+
+// mayOwe reports whether a party can have an unpaid invoice from the co-op, which may owe it more in turn.
+func mayOwe(s *coop.State, k ledger.AccountKey) bool {
+	if balance := s.Ledger.Account(k).Balance; balance <= 0 {
+		return balance < 0
+	}
+	for v := range view.FirstOf(s.Invoices.From(k.Owner), debts.MaxUnpaid) {
+		if v.Direct.Issued {
+			return true
+		}
+	}
+	return false
+}
+
+func dueDay(s *coop.State, v invoice.Invoice) bank.Day {
+	if b, ok := s.Invoices.Bills.Get(v.ID); ok {
+		return b.Due
+	}
+	if c, ok := s.Clients.Clients.Get(v.Supplier); ok {
+		return v.Day + bank.Day(c.Days)
+	}
+	return v.Day + defaultDaysToPay
+}

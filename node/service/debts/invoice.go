@@ -1,0 +1,92 @@
+package debts
+
+import (
+	"iter"
+
+	"coop/crdt/coop"
+	"coop/crdt/reason"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/order"
+	"coop/node/view"
+)
+
+// InvoiceNumber returns the number of an invoice. One that Coop gives out is empty until it is committed, because
+// another treasurer's invoice may still take it.
+func InvoiceNumber(s *coop.State, v invoice.Invoice) string {
+	if s.Invoices.Bills.Has(v.ID) {
+		v, _ = s.Committed.Invoices.Invoices.Get(v.ID)
+	}
+	return v.Number
+}
+
+// FindInvoice returns the invoice that Coop gave the number typed, or else the one whose ID starts with it.
+func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
+	if v, _ := s.Invoices.WithNumber(typed); s.Invoices.Bills.Has(v.ID) {
+		return v, nil
+	}
+	return view.FindRow(s.Invoices.Invoices, typed, reason.New("invoice/none", typed))
+}
+
+func InvoiceTotal(v invoice.Invoice) reason.Amount {
+	return reason.Amount{N: v.Sum().Total, Unit: v.Unit}
+}
+
+// One signature corrects or withdraws an invoice, but a change that costs the co-op more than its author's allowance is
+// posted only after a second. Until then the change shows as waiting, and a withdrawn invoice still counts.
+
+// ChangeAwaiting returns the waiting or declined cost of the correction or withdrawal that made v.
+func ChangeAwaiting(s *coop.State, v invoice.Invoice) (allowance.Cost, bool) {
+	if v.Record == v.ID {
+		return allowance.Cost{}, false
+	}
+	for _, part := range causesOf(s, v.ID) {
+		for c := range s.Allowances.Of(part.Order) {
+			held := c.Status == allowance.Waiting || c.Status == allowance.Declined
+			if held && (IsCostOfChange(c, v) || (v.Withdrawn && v.IsDirect() && c.To == v.Supplier)) {
+				return c, true
+			}
+		}
+	}
+	return allowance.Cost{}, false
+}
+
+// IsCostOfChange reports whether c arose from a correction or withdrawal that made v.
+func IsCostOfChange(c allowance.Cost, v invoice.Invoice) bool {
+	return v.Record != v.ID && c.To == v.Supplier && c.By == v.By && c.Time == v.Time
+}
+
+// followsLedger reports whether v counts only as far as it is posted. A supplier's invoice is owed at once instead.
+func followsLedger(v invoice.Invoice) bool {
+	return (v.IsDirect() && v.Withdrawn) || (v.Direct.Issued && v.Direct.Total > 0)
+}
+
+// HeldWithdrawal says that the withdrawal of v is waiting or was declined. Otherwise it returns nil.
+func HeldWithdrawal(s *coop.State, v invoice.Invoice) *reason.Reason {
+	switch c, held := ChangeAwaiting(s, v); {
+	case !held || !v.Withdrawn:
+		return nil
+	case c.Status == allowance.Declined:
+		return reason.New("invoice/withdrawal-declined", c.Reviewer)
+	}
+	return reason.New("invoice/withdrawal-waits")
+}
+
+// maxRecentOrders is how many of the latest orders are searched for pickups, besides those in progress.
+const maxRecentOrders = 200
+
+// RecentOrders iterates over the orders in progress and the latest of the others.
+func RecentOrders(v *view.View) iter.Seq[order.Order] {
+	return func(yield func(order.Order) bool) {
+		for o := range v.State.Orders.Active() {
+			if !yield(o) {
+				return
+			}
+		}
+		for o := range view.FirstOf(v.State.Orders.Latest(), maxRecentOrders) {
+			if o.Status.Final() && !yield(o) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,312 @@
+package debts
+
+import (
+	"cmp"
+	"iter"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/wage"
+	"coop/crdt/rules/year"
+	"coop/node/view"
+)
+
+// Debt describes something that a line can name, paid or not, without [Unpaid.Left]. See [bank.Paid].
+func Debt(s *coop.State, id record.ID) (Unpaid, bool) {
+	if v, ok := s.Invoices.Invoices.Get(id); ok {
+		owed := Owed{Cause: id, Day: v.Day, Total: OwedAfterCredits(s, v)}
+		return unpaidDebt(s, v.Supplier, v.Unit, owed), !IsCredit(s, id)
+	}
+	if o, ok := s.Orders.Orders.Get(id); ok {
+		bill, _ := s.Orders.BillOf(id)
+		return unpaidDebt(s, o.Supplier, o.Unit, Owed{Cause: id, Total: bill.Owed(o.Gross)}), true
+	}
+	if c, ok := s.Funds.Claims.Get(id); ok {
+		return unpaidDebt(s, c.Payee, c.Unit, Owed{Cause: id, Total: c.Amount}), true
+	}
+	if o, _ := s.Ledger.Owners.Get(id); o.Kind == ledger.OwnerSupplier {
+		day, amount := s.Years.Opened(o.Unit, year.OpeningItem{Account: id})
+		return unpaidDebt(s, id, o.Unit, Owed{Cause: id, Day: day, Total: amount}), amount != 0
+	}
+	if w, ok := s.Wages.Debts.Get(id); ok {
+		return unpaidDebt(s, wage.AccountID(w.Worker), w.Unit, Owed{Cause: id, Day: w.Day, Total: w.Amount}), true
+	}
+	if isWorkersPay(s, id) {
+		o, _ := s.Ledger.Owners.Get(id)
+		return Unpaid{Kind: "wage", ID: id, Party: id, What: reason.New("wage/is-advance", id), Unit: o.Unit}, true
+	}
+	return chargedDues(s, id)
+}
+
+// FindDebts returns the invoices, orders, claims or dues with the given ID prefixes, which commas separate. It returns
+// nil for anything else, such as the name of an account, and fails if they are not all one party's.
+func FindDebts(s *coop.State, typed string) (all []Unpaid, err error) {
+	if _, err := view.FindAccount(s, typed); err == nil {
+		return nil, nil
+	}
+	none := reason.New("bank/which-other")
+	for prefix := range strings.SplitSeq(typed, ",") {
+		prefix = strings.TrimSpace(prefix)
+		v, _ := view.FindRow(s.Invoices.Invoices, prefix, none)
+		o, _ := view.FindRow(s.Orders.Orders, prefix, none)
+		c, _ := view.FindRow(s.Funds.Claims, prefix, none)
+		p, _ := view.FindRow(s.Ledger.Payments, prefix, none)
+		w, _ := view.FindRow(s.Wages.Debts, prefix, none)
+		opened, _ := view.FindRow(s.Ledger.Owners, prefix, none)
+		switch u, ok := Debt(s, cmp.Or(v.ID, o.ID, c.ID, p.ID, w.ID, opened.ID)); {
+		case !ok || u.Party == record.ID{}:
+			return nil, nil
+		case len(all) > 0 && u.Party != all[0].Party:
+			return nil, reason.New("bank/several-parties", all[0].Party, u.Party)
+		case !slices.ContainsFunc(all, func(o Unpaid) bool { return o.ID == u.ID }):
+			all = append(all, u)
+		}
+	}
+	return all, nil
+}
+
+// LatestDebts returns an account's latest invoices, claims and dues, oldest first.
+func LatestDebts(s *coop.State, k ledger.AccountKey) (all []Unpaid) {
+	const maxDebts = 24
+	add := func(id record.ID) {
+		if u, ok := Debt(s, id); ok && u.Party == k.Owner && u.Unit == k.Unit && u.Total != 0 && len(all) < maxDebts {
+			all = append(all, u)
+		}
+	}
+	for v := range view.FirstOf(s.Invoices.From(k.Owner), MaxOwedInvoices) {
+		add(v.ID)
+	}
+	for _, w := range slices.Backward(slices.Collect(s.Wages.DebtsOf(k.Owner))) {
+		add(w.ID)
+	}
+	scanned := 0
+	for at, e := range s.Ledger.Entries.Down(ledger.EntryKey{Account: k, Number: math.MaxUint64}) {
+		scanned++
+		if at.Account != k || scanned > maxOwedScan || s.Ledger.IsFund(s.People, k.Owner) {
+			break
+		}
+		if label, _ := s.Ledger.Labels.Get(e.Payment); label == fund.LabelExpense {
+			p, _ := s.Ledger.Payments.Get(e.Payment)
+			add(p.For)
+		} else if label == labelDues {
+			add(e.Payment)
+		}
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// linesPaying iterates over the lines that are posted to a party and name one of the debts, with what they pay for it.
+func linesPaying(s *coop.State, party record.ID, debts ...record.ID) iter.Seq2[bank.Key, int64] {
+	return func(yield func(bank.Key, int64) bool) {
+		for _, debt := range debts {
+			for l, amount := range s.Bank.LinesNaming(debt) {
+				if l.Versions[0].Other == party && !s.Bank.WasReturned(l.Key) && !yield(l.Key, amount) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// uncovered returns the part of u that no line names, apart from the line except.
+func uncovered(s *coop.State, u Unpaid, except bank.Key) int64 {
+	left := u.Total
+	for k, amount := range linesPaying(s, u.Party, u.ID) {
+		if k != except {
+			left -= amount
+		}
+	}
+	return Within(left, u.Total)
+}
+
+// Settlement says how far a debt is paid.
+type Settlement struct {
+	Left    int64      // with the sign of [Unpaid.Total]
+	Lines   []bank.Key // those that name it or one of its orders
+	Assumed bool       // whether Left depends on entries that do not name it
+}
+
+// Settlement returns how far an invoice or a claim is paid. It consists of the causes in its party's account.
+func (c *OwedCache) Settlement(s *coop.State, u Unpaid, causes ...record.ID) (x Settlement) {
+	var returned int64
+	for _, o := range c.In(s, ledger.AccountKey{Unit: u.Unit, Owner: u.Party}) {
+		if slices.Contains(causes, o.Cause) {
+			x.Left = x.Left - o.Left
+			x.Assumed = x.Assumed || o.Assumed
+			returned = returned - o.returned
+		}
+	}
+	for k := range linesPaying(s, u.Party, causes...) {
+		if !slices.Contains(x.Lines, k) {
+			x.Lines = append(x.Lines, k)
+		}
+	}
+	var open int64
+	for _, part := range causesOf(s, u.ID) {
+		whole, _ := Debt(s, part.Order)
+		open += uncovered(s, whole, bank.Key{})
+	}
+	own := uncovered(s, u, bank.Key{})
+	x.Left, open = Within(x.Left, Within(own+returned, u.Total)), Within(open, own)
+	x.Assumed = returned != 0 || (open != 0 && (x.Assumed || x.Left != open))
+	return x
+}
+
+// A Pairer chooses the debts that new lines name. It counts what waiting lines and its own earlier results pay.
+type Pairer struct {
+	state  *coop.State
+	unit   string
+	except bank.Key
+	owed   OwedCache
+	taken  map[record.ID]int64 // by debt; nil until it is needed
+}
+
+// NewPairer returns a pairer for lines in a unit. It ignores what the line except names so far.
+func NewPairer(s *coop.State, unit string, except bank.Key) *Pairer {
+	return &Pairer{state: s, unit: unit, except: except}
+}
+
+func (p *Pairer) take(pays []bank.Paid) {
+	for _, paid := range pays {
+		p.taken[paid.Debt] += paid.Amount
+		v, _ := p.state.Invoices.Invoices.Get(paid.Debt)
+		for _, part := range v.Parts {
+			p.taken[part.Order] += Within(paid.Amount, -part.Amounts.Total)
+		}
+	}
+}
+
+// untaken returns the part of what is left of a debt that no line is about to pay.
+func (p *Pairer) untaken(debt record.ID, left int64) int64 {
+	books := &p.state.Bank
+	if p.taken == nil {
+		p.taken = map[record.ID]int64{}
+		for k, versions := range books.Waiting.All() {
+			if k != p.except {
+				p.take(books.SignedPurpose(k, versions[0].By).Pays)
+			}
+		}
+		for c := range books.OpenCorrections() {
+			if c.Status == bank.StatusAsking && c.Change.Target != books.PaymentOf(p.except) {
+				p.take(c.Change.Purpose.Pays)
+			}
+		}
+	}
+	return Within(left-p.taken[debt], left)
+}
+
+// open returns a party's debts that a line with this amount could pay or deduct, oldest first.
+func (p *Pairer) open(party record.ID, amount int64) (all []Unpaid) {
+	s, k := p.state, ledger.AccountKey{Unit: p.unit, Owner: party}
+	switch isPerson := s.People.Members.Has(party); {
+	case isPerson && amount > 0:
+		all = unpaidDues(s, k)
+	case isPerson || s.Ledger.KindOf(party) == ledger.OwnerSupplier || s.Ledger.KindOf(party) == ledger.OwnerPay:
+		for _, o := range p.owed.In(s, k) {
+			if o.Left != 0 {
+				all = append(all, unpaidDebt(s, party, p.unit, o))
+				all[len(all)-1].ID = o.Cause
+			}
+		}
+	}
+	for i, u := range all {
+		all[i].Left = p.untaken(u.ID, u.Left)
+	}
+	return slices.DeleteFunc(all, func(u Unpaid) bool { return u.Left == 0 })
+}
+
+// Pair returns what the line k pays. chosen has the debts that its signer or its text names. Without any, the
+// result is nil unless only one reading fits the debts up to its day, and unclear reports that several do.
+func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank.Paid, unclear bool) {
+	amount := k.Amount
+	all := p.open(party, amount)
+	open := slices.DeleteFunc(slices.Clone(all), func(u Unpaid) bool { return u.PayableFrom() > k.Day })
+	if len(open) == 0 && len(all) > 0 && isPaidAhead(p.state, all[0], k.Day) {
+		open = all[:1]
+	}
+	chosen = slices.Clone(chosen)
+	for i, u := range chosen {
+		chosen[i].Left = p.untaken(u.ID, uncovered(p.state, u, p.except))
+	}
+	equal := slices.DeleteFunc(slices.Clone(open), func(u Unpaid) bool { return u.Left != amount })
+	if len(chosen)+len(equal) == 0 {
+		equal = p.creditedSince(k, party, all)
+	}
+	isInstalment := func(u Unpaid) bool { return Within(amount, u.Left) == amount }
+	switch isPerson := p.state.People.Members.Has(party); {
+	case len(chosen) > 0:
+	case len(equal) == 1, len(equal) > 1 && equal[0].Kind == "wage": // a salary is the same every month
+		chosen = equal[:1]
+	case sumLeft(open) == amount && len(open) <= bank.MaxPays:
+		chosen = open
+	case isPerson: // they also move money for other reasons
+		return nil, len(equal) > 1
+	case len(open) == 1 && isInstalment(open[0]):
+		chosen = open
+	default:
+		return nil, len(open) > 1
+	}
+	if pays = shareReturned(chosen, amount); pays == nil {
+		pays = shareAmong(chosen, amount)
+	}
+	p.take(pays)
+	return pays, false
+}
+
+// creditedSince returns a party's invoices with no payment that had a line's amount on its day, and were reduced later.
+func (p *Pairer) creditedSince(k bank.Key, party record.ID, open []Unpaid) (all []Unpaid) {
+	for v := range view.FirstOf(p.state.Invoices.From(party), MaxOwedInvoices) {
+		credited := CreditedAfter(p.state, v.ID, k.Day)
+		if credited == 0 || v.Day > k.Day || v.Unit != p.unit || p.untaken(v.ID, k.Amount) != k.Amount {
+			continue
+		}
+		u, _ := Debt(p.state, v.ID)
+		isWhole := func(o Unpaid) bool { return o.ID == u.ID && o.Left == u.Total }
+		named := maps.Collect(linesPaying(p.state, party, v.ID))
+		if u.Total+credited == k.Amount && len(named) == 0 && (u.Total == 0 || slices.ContainsFunc(open, isWhole)) {
+			all = append(all, u)
+		}
+	}
+	return all
+}
+
+func sumLeft(all []Unpaid) (sum int64) {
+	for _, u := range all {
+		sum += u.Left
+	}
+	return sum
+}
+
+// shareAmong deducts the credit notes among the debts, and pays the others in order. The last gets what remains.
+func shareAmong(debts []Unpaid, amount int64) (pays []bank.Paid) {
+	var credits, others []Unpaid
+	for _, u := range debts {
+		if (u.Total < 0) == (amount < 0) {
+			others = append(others, u)
+		} else {
+			credits = append(credits, u)
+		}
+	}
+	for i, u := range slices.Concat(credits, others) {
+		switch {
+		case i == len(debts)-1:
+			u.Left = amount
+		case i >= len(credits):
+			u.Left = Within(u.Left, amount)
+		}
+		amount -= u.Left
+		if u.Left != 0 {
+			pays = append(pays, bank.Paid{Debt: u.ID, Amount: u.Left})
+		}
+	}
+	return pays
+}

@@ -1,0 +1,143 @@
+package decide
+
+import (
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/text"
+	"coop/internal/alphabet"
+	"coop/node/reminder"
+	"coop/node/view"
+)
+
+// The kinds of tasks about boards.
+const (
+	TaskElectBoard view.TaskKind = "elect-board" // fill a board that has too few members to decide
+	TaskRenewBoard view.TaskKind = "renew-board" // ask the members to renew a total that is nearly used up
+	// choose a new board's officers, or replace one who has lost their seat
+	TaskFillPosts view.TaskKind = "fill-posts"
+	TaskEndBudget view.TaskKind = "end-budget" // end a board's budget for a purchase that the bank seems to have paid
+)
+
+// BoardSubject is the [view.Subject] of boards and committees.
+var BoardSubject = view.Subject{
+	Tasks: []view.TaskSource{
+		{Kind: TaskElectBoard, Find: electBoardTasks},
+		{Kind: TaskRenewBoard, Find: renewBoardTasks},
+		{Kind: TaskFillPosts, Find: fillPostTasks},
+		{Kind: TaskEndBudget, Find: endBudgetTasks},
+	},
+	Kinds:      []view.ItemKind{{Name: "board", Reminders: reminder.Other}},
+	Identify:   identifyBoard,
+	Searchable: searchableBoardIDs,
+}
+
+// Boards returns the boards and committees, sorted by name.
+func Boards(v *view.View) (all []member.Board) {
+	for _, b := range v.State.People.Boards.All() {
+		all = append(all, b)
+	}
+	slices.SortFunc(all, func(a, b member.Board) int { return alphabet.Compare(a.Name, b.Name) })
+	return all
+}
+
+// SeatRoles returns the roles that stand for seats on boards.
+func SeatRoles(v *view.View) (roles []string) {
+	for _, b := range v.State.People.Boards.All() {
+		for _, g := range b.Seats {
+			roles = append(roles, g.Role)
+		}
+	}
+	return roles
+}
+
+// CanDecide reports whether enough members of b can vote for it to decide anything.
+func CanDecide(v *view.View, b member.Board) bool { return hasMajority(v, b, v.State.People.Voters()) }
+
+// CanMeet is like [CanDecide] for a meeting, where members without a device vote too. A board that has just been
+// elected can meet to fill its posts.
+func CanMeet(v *view.View, b member.Board) bool {
+	incoming, _ := v.State.Proposals.IncomingDirectors(v.State.People, b.Name)
+	return CanDecide(v, b) || hasMajority(v, b, v.State.People.RoomVoters()) || len(incoming) >= b.Majority()
+}
+
+func hasMajority(v *view.View, b member.Board, voters []record.ID) bool {
+	effects := []proposal.Effect{proposal.NewEffect(proposal.EffectByBoard, proposal.Delegation{Board: b.Name})}
+	return len(proposal.Entitled(v.State.People, effects, voters)) >= b.Majority()
+}
+
+// CheckEntitled returns why the user has no vote on p, if the reason is a board or a class.
+func CheckEntitled(v *view.View, p proposal.Proposal) error {
+	people := v.State.People
+	delegation, delegated := proposal.DelegationOf(p.Effects)
+	board, _ := people.Board(delegation.Board)
+	switch class, ofClass := proposal.ElectingClass(people, p.Effects); {
+	case people.Voteless(v.Me.ID):
+		return reason.New("class/no-vote")
+	case people.Links.Has(v.Me.ID):
+		return people.CheckLinkConfirmed(v.Me.ID)
+	case slices.Contains(p.Voters, v.Me.ID):
+	case delegated && !v.Me.SitsOn(board):
+		return reason.New("board/not-member", delegation.Board)
+	case delegated && delegation.Recuses(people, v.Me.ID):
+		return reason.New("board/recused")
+	case ofClass && people.ClassOf(v.Me.ID).Name != class.Name:
+		return reason.New("board/class-elects", class.Name)
+	}
+	return nil
+}
+
+// electBoardTasks waits until the co-op has more voters than the board has seats, since it needs no board before.
+func electBoardTasks(v *view.View) (list view.TaskList) {
+	voters := v.State.People.Voters()
+	underWay := func(g member.SeatGroup) bool {
+		return UnderElection(v, g.Role) != nil || Nominations(v, g.Role) != nil
+	}
+	for _, b := range Boards(v) {
+		if len(voters) <= b.Size() || !slices.Contains(voters, v.Me.ID) {
+			continue
+		}
+		if !CanMeet(v, b) && !slices.ContainsFunc(b.Seats, underWay) {
+			term, _ := v.State.Proposals.Terms.Get(proposal.RoleName(b.Seats[0].Role))
+			list.Add(view.Task{
+				What:    reason.New("task/elect-board", b.Name),
+				Dismiss: view.DismissKey(TaskElectBoard, b.Name+term.Election.String()),
+			})
+		}
+	}
+	return list
+}
+
+// renewBoardTasks tells a board's members when less than a tenth of its total is left.
+func renewBoardTasks(v *view.View) (list view.TaskList) {
+	for _, b := range Boards(v) {
+		renews := func(e proposal.Effect) bool {
+			return e.Kind == proposal.EffectBoardRenew && text.Same(e.Name, b.Name)
+		}
+		if v.Me.SitsOn(b) && 10*b.Left() < b.Total && !v.UnderVote(renews) {
+			list.Add(view.Task{
+				What:    reason.New("task/renew-board", b.Name, reason.Amount{N: b.Left(), Unit: b.Unit}),
+				Dismiss: view.DismissKey(TaskRenewBoard, b.Name+b.Renewed.String()),
+			})
+		}
+	}
+	return list
+}
+
+func identifyBoard(s *coop.State, id record.ID) view.Item {
+	if b, ok := s.People.Boards.Get(id); ok {
+		return view.Item{Kind: "board", ID: id, Title: b.Name}
+	}
+	return view.Item{}
+}
+
+func searchableBoardIDs(v *view.View) (ids []record.ID) {
+	for id := range v.State.People.Boards.All() {
+		ids = append(ids, id)
+	}
+	return ids
+}

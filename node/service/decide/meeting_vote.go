@@ -1,0 +1,294 @@
+package decide
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
+	"coop/node/view"
+)
+
+// The kinds of tasks about votes at meetings.
+const (
+	TaskRoomSign   view.TaskKind = "room-sign"   // give the second signature on a list, a count or a request to close
+	TaskRoomResult view.TaskKind = "room-result" // check a result from the room while a vote in the app can be demanded
+)
+
+// MeetingVoteSubject is the [view.Subject] of votes at meetings.
+var MeetingVoteSubject = view.Subject{
+	Tasks: []view.TaskSource{
+		{Kind: TaskRoomSign, Find: roomSignTasks},
+		{Kind: TaskRoomResult, Find: roomResultTasks},
+	},
+	Searchable:     searchableMeetingVoteIDs,
+	DescribeRecord: describeMeetingVoteRecord,
+	Notify:         notifyOfMeetingVote,
+}
+
+// MeetingEnd returns when a meeting ends, in Unix milliseconds.
+func MeetingEnd(v *view.View, m meeting.Meeting) int64 {
+	if a, ok := v.State.Proposals.Assemblies.Get(m.ID); ok {
+		return a.Notice().End
+	}
+	return min(m.Start+meeting.UsualLength, record.MaxTime)
+}
+
+// heldByTellers returns since when most tellers have held a record. One who has not acknowledged it may get it now.
+func heldByTellers(v *view.View, id record.ID) (int64, bool) {
+	var times []int64
+	var written int64 // a teller's earlier time comes from a wrong clock
+	if ref, ok := v.Coop.History().Find(id); ok {
+		written = min(v.Coop.History().At(ref).Time, v.Now.UnixMilli())
+	}
+	for _, teller := range v.State.People.Tellers {
+		since, ok := v.Coop.HeldSince(teller, id)
+		if !ok {
+			since = v.Now
+		}
+		times = append(times, max(since.UnixMilli(), written))
+	}
+	slices.Sort(times)
+	return times[len(times)/2], true
+}
+
+// ItemTimes returns when the tellers will consider the notice of a meeting's item served, when they will close it,
+// and whether they accept a request to close it.
+func ItemTimes(v *view.View, p proposal.Proposal) (noticeEnd, closing time.Time, requested bool) {
+	end, requested := v.State.Proposals.ItemTimes(v.State.People, p, func(id record.ID) (int64, bool) {
+		return heldByTellers(v, id)
+	})
+	at, _ := v.State.Proposals.ClosingTime(v.State.People, p, func(id record.ID) (int64, bool) {
+		return heldByTellers(v, id)
+	})
+	return time.UnixMilli(min(end, record.MaxTime)), time.UnixMilli(min(at, record.MaxTime)), requested
+}
+
+// VotingStopped reports whether a meeting has ended the vote on p, and only the tellers' close is missing. A request
+// that the tellers will not follow yet stops nobody from voting, nor does a count before the end of the notice.
+func VotingStopped(v *view.View, p proposal.Proposal) bool {
+	item, _ := v.State.Proposals.Items.Get(p.ID)
+	if !item.Concluded() || p.Status != proposal.StatusOpen {
+		return false
+	}
+	poll := v.State.Proposals.PollOf(p.ID)
+	if poll.Declared.Room.Declared && !poll.Declared.Room.Early {
+		return poll.Procedure.InRoom
+	}
+	noticeEnd, _, requested := ItemTimes(v, p)
+	return (requested || (poll.Conduct.Applies && poll.Procedure.InRoom)) && !v.Now.Before(noticeEnd)
+}
+
+// CastingToConfirm returns the casting vote in the request that [VotesToConfirm] finds, or "".
+func CastingToConfirm(item proposal.Item, me record.ID) string {
+	request, _ := VotesToConfirm(item, me)
+	for _, signed := range item.Close.Waiting {
+		if signed.Record == request {
+			return proposal.SignedBody[proposal.ConclusionBody](signed.Body).Casting
+		}
+	}
+	return ""
+}
+
+// VotesToConfirm returns the latest request to end an item that someone other than me signed, and its directors' votes.
+func VotesToConfirm(item proposal.Item, me record.ID) (request record.ID, votes []proposal.NamedVote) {
+	for _, s := range item.Close.Waiting {
+		if s.By != me {
+			request, votes = s.Record, proposal.SignedBody[proposal.ConclusionBody](s.Body).Votes
+		}
+	}
+	return request, votes
+}
+
+func searchableMeetingVoteIDs(v *view.View) (ids []record.ID) {
+	for m := range v.State.Meetings.Newest() {
+		ids = append(ids, m.ID)
+	}
+	return ids
+}
+
+func roomSignTasks(v *view.View) (list view.TaskList) {
+	s, people := v.State.Proposals, v.State.People
+	ask := func(pair proposal.Pair, may bool, t view.Task) {
+		if n := len(pair.Waiting); may && n > 0 && pair.Waiting[n-1].By != v.Me.ID {
+			t.Dismiss = view.DismissKey(TaskRoomSign, pair.Waiting[n-1].Record)
+			list.AddUpTo(MaxMeetingTasks, t)
+		}
+	}
+	var amended []record.ID
+	counts := s.CheckScrutineer(people, v.Me.ID, proposal.Proposal{}) == nil
+	for m := range v.State.Meetings.AllOpen() {
+		if !counts && !m.Signs(v.Me.ID) {
+			continue
+		}
+		a, _ := s.Assemblies.Get(m.ID)
+		ask(a.Roll, counts, view.Task{What: reason.New("task/room-roll", m.ID), About: m.ID})
+		for _, id := range s.PollsOfMeeting(m.ID) {
+			if motion := s.AmendedBy(id); m.Signs(v.Me.ID) && motion != (record.ID{}) {
+				amended = append(amended, motion)
+			}
+			if !s.Unclosed(id) {
+				continue
+			}
+			item, _ := s.Items.Get(id)
+			p, _ := s.Proposals.Get(id)
+			ask(item.Close, m.Signs(v.Me.ID), view.Task{What: reason.New("task/room-close", id), Proposal: &p})
+			ask(item.Count, !s.PollOf(id).Declared.Applies && s.CheckScrutineer(people, v.Me.ID, p) == nil,
+				view.Task{What: reason.New("task/room-count", id), Proposal: &p})
+		}
+	}
+	resultSignTasks(v, &list)
+	for _, id := range record.SortIDs(amended) {
+		p, _ := s.Proposals.Get(id)
+		if floor := FloorTextOf(v, &v.State.Acts, p); floor.Carried > 0 {
+			what, key := reason.New("task/room-amend", id), view.DismissKey(TaskRoomSign, id, s.PollOf(id).Revision)
+			if floor.undoes {
+				what = reason.New("task/room-doubt", id, floor.Unrecorded())
+			}
+			list.AddUpTo(MaxMeetingTasks, view.Task{What: what, Proposal: &p, Dismiss: key})
+		}
+	}
+	for _, p := range v.OpenProposals() {
+		if item, _ := s.Items.Get(p.ID); item.Count.Agreed() && s.CheckWitness(people, v.Me.ID, *p) == nil {
+			key := view.DismissKey(TaskRoomSign, item.Demanded)
+			list.AddUpTo(MaxMeetingTasks,
+				view.Task{What: reason.New("task/room-witness", p.ID), Proposal: p, Dismiss: key})
+		} else if item.Close.Agreed() && s.MayConfirm(people, *p, v.Me.ID) {
+			key := view.DismissKey(TaskRoomSign, item.Close.Record)
+			list.AddUpTo(MaxMeetingTasks,
+				view.Task{What: reason.New("task/board-confirm", p.ID), Proposal: p, Dismiss: key})
+		} else if item.Close.Agreed() && s.CheckWitness(people, v.Me.ID, *p) == nil {
+			key := view.DismissKey(TaskRoomSign, item.Close.Record)
+			list.AddUpTo(MaxMeetingTasks,
+				view.Task{What: reason.New("task/board-witness", p.ID), Proposal: p, Dismiss: key})
+		}
+	}
+	return list
+}
+
+func roomResultTasks(v *view.View) (list view.TaskList) {
+	for _, p := range v.OpenProposals() {
+		item, _ := v.State.Proposals.Items.Get(p.ID)
+		answered := slices.Contains(item.Demands, v.Me.ID) ||
+			(slices.Contains(item.Count.Signers, v.Me.ID) && WordingDoubts(v, *p) == nil)
+		if item.Count.Agreed() && item.Demanded == (record.ID{}) && !answered && slices.Contains(p.Voters, v.Me.ID) {
+			what, key := reason.New("task/room-result", p.ID), view.DismissKey(TaskRoomResult, item.Count.Record)
+			if doubts := append(ResultDoubts(v, &v.State.Acts, p.ID), WordingDoubts(v, *p)...); doubts != nil {
+				what = reason.New("task/room-doubt", p.ID, doubts[0])
+			}
+			list.AddUpTo(MaxMeetingTasks, view.Task{What: what, Proposal: p, Dismiss: key})
+		}
+	}
+	return list
+}
+
+// roomTarget returns the meeting or the poll that a record of this subject names, and what the record does.
+func roomTarget(r *record.Record) (id record.ID, what *reason.Reason) {
+	switch r.Kind {
+	case meeting.KindMove:
+		b, _ := view.DecodeFields[meeting.MoveBody](r)
+		return b.Meeting, reason.New("record/room-move", b.Meeting)
+	case proposal.KindRoll:
+		b, _ := view.DecodeFields[proposal.RollBody](r)
+		return b.Meeting, reason.New("record/room-roll", b.Meeting)
+	case proposal.KindConclude:
+		b, _ := view.DecodeFields[proposal.ConclusionBody](r)
+		return b.Poll, reason.New("record/room-close", b.Poll)
+	case proposal.KindFloorAmend:
+		b, _ := view.DecodeFields[proposal.FloorAmendBody](r)
+		return b.Poll, reason.New("record/room-amend", b.Poll)
+	case proposal.KindNominate:
+		b, _ := view.DecodeFields[proposal.NominateBody](r)
+		if b.Withdraw {
+			return b.Poll, reason.New("record/room-stand-down", b.Poll, b.Person)
+		}
+		return b.Poll, reason.New("record/room-nominate", b.Poll, b.Person)
+	case proposal.KindProxyBallot:
+		b, _ := view.DecodeFields[proposal.ProxyBallotBody](r)
+		return b.Poll, reason.New("record/room-cast", b.Poll, b.Grantor)
+	case proposal.KindCount:
+		b, _ := view.DecodeFields[proposal.CountBody](r)
+		if b.Remove {
+			return b.Poll, reason.New("record/room-remove", b.Poll)
+		}
+		return b.Poll, reason.New("record/room-count", b.Poll)
+	case proposal.KindOrder:
+		b, _ := view.DecodeFields[proposal.OrderBody](r)
+		return b.Meeting, reason.New("record/room-order", b.Meeting)
+	case proposal.KindDrop:
+		b, _ := view.DecodeFields[proposal.ItemBody](r)
+		return b.Poll, reason.New("record/room-drop", b.Poll)
+	case proposal.KindDemand:
+		b, _ := view.DecodeFields[proposal.ItemBody](r)
+		return b.Poll, reason.New("record/room-demand", b.Poll)
+	case proposal.KindWitness:
+		b, _ := view.DecodeFields[proposal.WitnessBody](r)
+		return b.Poll, reason.New("record/room-witness", b.Poll)
+	case proposal.KindNotice:
+		if b, _ := view.DecodeFields[proposal.NoticeBody](r); len(b.Polls) > 0 && b.Notice == (record.ID{}) {
+			return b.Polls[0], reason.New("record/board-ballots", b.Polls[0])
+		} else if len(b.Polls) > 0 {
+			return b.Notice, reason.New("record/room-notice", b.Polls)
+		} else if len(b.Lapsed) > 0 {
+			return b.Lapsed[0], reason.New("record/room-lapse", b.Lapsed)
+		}
+	}
+	return id, nil
+}
+
+func describeMeetingVoteRecord(_ *view.View, r *record.Record) *reason.Reason {
+	if id, what := roomTarget(r); id != (record.ID{}) {
+		return what
+	}
+	return nil
+}
+
+func notifyOfMeetingVote(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
+	if (kind != meeting.KindMove && !strings.HasPrefix(kind, "room/")) || n.By == r.Me.ID {
+		return
+	}
+	if _, rejected := r.State.Problem(n.ID); rejected {
+		return
+	}
+	signed := r.Load(ref)
+	id, what := roomTarget(signed)
+	item, _ := r.State.Proposals.Items.Get(id)
+	switch a, _ := r.State.Proposals.Assemblies.Get(id); {
+	case a.Notice().Record == n.ID:
+		r.Notify(n, view.WhyAll, id, reason.New("news/room-move", n.By, id, time.UnixMilli(a.Notice().Start)))
+	case a.Roll.Record == n.ID:
+		readRoll(r, n, r.State.Proposals.RollOf(id))
+	case item.Count.Record == n.ID:
+		r.Notify(n, view.WhyAll, id, reason.New("news/room-count", id, item.Count.Signers))
+	case kind == proposal.KindCount && r.State.Proposals.PollOf(id).Wait.Since == n.ID: // it removed the result
+		r.Notify(n, view.WhyAll, id, reason.New("news/room-act", n.By, what))
+	case item.Close.Record == n.ID:
+		if _, ok := r.State.Proposals.RecordedVote(r.State.Proposals.PollOf(id), r.Me.ID); ok {
+			r.Notify(n, view.WhyYours, id, reason.New("news/room-recorded", item.Close.Signers, id))
+		}
+	case kind == proposal.KindWitness, r.State.Proposals.PollOf(id).Conduct.Nominated == n.ID:
+		r.Notify(n, view.WhyAll, id, reason.New("news/room-act", n.By, what))
+	case item.Demanded == n.ID:
+		r.Notify(n, view.WhyAll, id, reason.New("news/room-demanded", id))
+	case kind == proposal.KindFloorAmend, kind == proposal.KindDrop:
+		r.Notify(n, view.WhyAll, id, reason.New("news/room-act", n.By, what))
+	case kind == proposal.KindNominate && proposal.SignedBody[proposal.NominateBody](signed.Body).Person == r.Me.ID:
+		r.Notify(n, view.WhyYours, id, reason.New("news/room-act", n.By, what))
+	}
+}
+
+// readRoll tells members what the scrutineers have signed about them, so that an invented attendance is noticed.
+func readRoll(r *view.Notifier, n view.Notification, roll proposal.RollBody) {
+	if slices.Contains(roll.Present, r.Me.ID) && !r.State.Meetings.Attends(roll.Meeting, r.Me.ID) {
+		r.Notify(n, view.WhyYours, roll.Meeting, reason.New("news/room-present", roll.Meeting))
+	}
+	for _, p := range roll.Proxies {
+		if p.Member == r.Me.ID {
+			r.Notify(n, view.WhyYours, roll.Meeting, reason.New("news/room-proxy", roll.Meeting, p.Holder))
+		}
+	}
+}

@@ -1,0 +1,163 @@
+package decide
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
+	"coop/crdt/text"
+	"coop/internal/parse"
+	"coop/node/command"
+	"coop/node/internal/input"
+	"coop/node/view"
+)
+
+// DirectorVote is how one member of a board voted in the room.
+type DirectorVote struct {
+	Director string   `json:"director"` // a name or ID
+	Choices  []string `json:"choices"`  // as in a ballot
+	Reason   string   `json:"reason,omitempty"`
+}
+
+// BoardVotes is how a board voted in the room.
+type BoardVotes struct {
+	Votes   []DirectorVote `json:"votes,omitempty"`
+	Papers  []string       `json:"papers,omitempty"`  // in their place, a secret vote on paper, each total as CHOICE=N
+	Confirm string         `json:"confirm,omitempty"` // if set, the other officer's votes must be those in this record
+
+	CastingVote string `json:"casting_vote,omitempty"` // the chair's vote on a tied motion: yes or no
+}
+
+// named returns the votes to sign. Without any in w, they are those that the other officer has signed.
+func (w BoardVotes) named(
+	a *command.Author, poll proposal.Poll, item proposal.Item,
+) (all []proposal.NamedVote, err error) {
+	switch id, votes := VotesToConfirm(item, a.Me.ID); {
+	case len(w.Papers) > 0 && len(w.Votes) > 0:
+		return nil, reason.New("board/papers")
+	case len(w.Papers) > 0:
+		return newBallotReader(a, poll).BoardPapers(w.Papers)
+	case w.Confirm != "" && !parse.MatchesID(id, w.Confirm):
+		return nil, reason.New("room/not-waiting")
+	case w.Votes == nil:
+		return votes, checkAgainstOwnBallots(a, poll, votes)
+	}
+	for _, v := range w.Votes {
+		m, unknown := view.FindMember(a.State, v.Director)
+		marks, err := newBallotReader(a, poll).Marks(v.Choices)
+		if err := cmp.Or(unknown, err, checkSeated(a, poll.ID, m.ID)); err != nil {
+			return nil, err
+		}
+		if slices.ContainsFunc(all, func(o proposal.NamedVote) bool { return o.Director == m.ID }) {
+			return nil, reason.New("choice/twice", m.Name)
+		}
+		all = append(all,
+			proposal.NamedVote{Director: m.ID, Marks: input.NarrowMarks(marks), Reason: text.Line(v.Reason)})
+	}
+	slices.SortFunc(all, func(x, y proposal.NamedVote) int { return x.Director.Compare(y.Director) })
+	return all, checkAgainstOwnBallots(a, poll, all)
+}
+
+// checkSeated explains why someone whose election has not taken effect yet has no vote on a board's item.
+func checkSeated(a *command.Author, item, person record.ID) error {
+	s := a.State.Proposals
+	if p, _ := s.Proposals.Get(item); slices.Contains(p.Voters, person) {
+		return nil
+	}
+	for id, other := range s.Items.All() {
+		if other.Concluded() && s.Unclosed(id) &&
+			slices.ContainsFunc(s.PollOf(id).Choices, func(c proposal.Choice) bool { return c.Person == person }) {
+			return reason.New("board/not-seated", person)
+		}
+	}
+	return nil
+}
+
+// casting returns the casting vote to sign with the votes. A tie needs one, because a board's rejection is final.
+func (w BoardVotes) casting(a *command.Author, p proposal.Proposal, votes []proposal.NamedVote) (string, error) {
+	s, vote := a.State.Proposals, strings.ToLower(w.CastingVote)
+	item, _ := s.Items.Get(p.ID)
+	if vote == "" && w.Votes == nil && len(w.Papers) == 0 {
+		vote = CastingToConfirm(item, a.Me.ID)
+	}
+	poll := s.PollOf(p.ID)
+	m, _ := a.State.Meetings.Meetings.Get(poll.Meeting)
+	if !poll.Declared.ChairCasts || !poll.BoardItem(p) || poll.Procedure.Secret || !slices.Contains(p.Voters, m.Chair) {
+		return vote, nil // the rules refuse any
+	}
+	totals, named := make([]int64, len(poll.Type.Answers())), map[record.ID]bool{}
+	for _, v := range votes {
+		named[v.Director] = true
+		for _, mark := range v.Marks {
+			totals[mark]++
+		}
+	}
+	onPaper := named[record.ID{}]
+	for _, director := range p.Voters {
+		if own, voted := s.Voted(p.ID, director); voted && !onPaper && !named[director] && !s.MarkingOf(own).Lapsed {
+			for _, mark := range s.MarkingOf(own).Marks {
+				totals[mark]++
+			}
+		}
+	}
+	switch tied := evenlySplit(totals); {
+	case tied && vote == "":
+		return "", reason.New("room/needs-casting")
+	case !tied && vote != "":
+		return "", reason.New("room/casting-form")
+	}
+	return vote, nil
+}
+
+// checkAgainstOwnBallots refuses a vote in the room that would not count, because its director signed another.
+func checkAgainstOwnBallots(a *command.Author, poll proposal.Poll, votes []proposal.NamedVote) error {
+	for _, named := range votes {
+		own, voted := a.State.Proposals.Voted(poll.ID, named.Director)
+		m := a.State.Proposals.MarkingOf(own)
+		if voted && !m.Lapsed && !slices.Equal(input.NarrowMarks(m.Marks), named.Marks) {
+			return reason.New("board/voted-in-app", named.Director)
+		}
+	}
+	return nil
+}
+
+// WitnessCount confirms a count that demands have suspended, as a member who was in the room. As a director, it
+// confirms that the board carried a motion, whatever their own vote was. A scrutineer can do that in place of a
+// director who has no device.
+type WitnessCount struct {
+	Proposal string `json:"proposal"`
+}
+
+func (cmd WitnessCount) Records(a *command.Author) ([]command.Unsigned, error) {
+	p, poll, err := findItem(a, cmd.Proposal, 0)
+	item, _ := a.State.Proposals.Items.Get(p.ID)
+	// The officers' conclusion may already have been enough, but a further confirmation does no harm.
+	spare := poll.Declared.Applies && poll.BoardItem(p) && poll.Type.Motion() && item.Close.Agreed() &&
+		p.Status != proposal.StatusRejected && slices.Contains(p.Voters, a.Me.ID)
+	if spare || a.State.Proposals.MayConfirm(a.State.People, p, a.Me.ID) {
+		inFavour := func(answer tally.Answer) bool { return answer.Stance == tally.InFavour }
+		kind, body := poll.BallotRecord(poll.Revision, []int{slices.IndexFunc(poll.Type.Answers(), inFavour)}, "")
+		return []command.Unsigned{{Kind: kind, Body: body}}, err
+	}
+	return command.FieldRecord(proposal.KindWitness, proposal.WitnessBody{Poll: p.ID, Count: item.Witnessed(p, poll)}),
+		err
+}
+
+// checkStillStanding refuses a ballot that would be lost, because everyone whom it marks has withdrawn.
+func checkStillStanding(a *command.Author, poll proposal.Poll, marks []int) error {
+	var gone []record.ID
+	for _, option := range marks {
+		if !slices.Contains(poll.Retired(), option) {
+			return nil
+		}
+		gone = append(gone, poll.Choices[option].Person)
+	}
+	if gone == nil {
+		return nil
+	}
+	return reason.New("vote/stood-down", gone)
+}

@@ -1,0 +1,264 @@
+package orders
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
+	"coop/crdt/rules/shelf"
+	"coop/crdt/text"
+	"coop/node/command"
+	"coop/node/service/payments"
+	"coop/node/view"
+)
+
+// StockShelf adds items to the shop shelf, or changes, counts or removes them. It is for buyers.
+type StockShelf struct {
+	Items []ShelfItem `json:"items"`
+	Unit  string      `json:"unit,omitempty"` // for new items; defaults to the unit in the price, or the co-op's first
+	Fund  string      `json:"fund,omitempty"` // who is paid for the items; defaults to the treasury for new ones
+}
+
+// ShelfItem is one change to the shelf. Empty fields of an existing item stay as they are.
+type ShelfItem struct {
+	Code    string `json:"code,omitempty"` // defaults to the name
+	Name    string `json:"name,omitempty"`
+	Weighed bool   `json:"weighed,omitempty"` // whether a new item is priced per kilogram instead of per piece
+	Price   string `json:"price,omitempty"`
+	Add     string `json:"add,omitempty"`     // a quantity to add to the stock
+	Counted string `json:"counted,omitempty"` // the quantity that a stocktake found, which replaces the stock
+	Remove  bool   `json:"remove,omitempty"`
+
+	// "piece" or "kg", to change how an item is sold. That needs Price, and Counted unless none is in stock
+	Per  string `json:"per,omitempty"`
+	Unit string `json:"unit,omitempty"` // another currency for the item, which needs Price
+
+	Existing bool `json:"existing,omitempty"` // whether to refuse an unknown code instead of adding an item
+}
+
+func (cmd StockShelf) Records(a *command.Author) (all []command.Unsigned, err error) {
+	var bodies []shelf.StockBody
+	for _, in := range cmd.Items {
+		item, line, err := cmd.readItem(a, in)
+		if err != nil {
+			return nil, err
+		}
+		last := len(bodies) - 1
+		if last < 0 || bodies[last].Unit != item.Unit || bodies[last].Fund != item.Fund {
+			bodies, last = append(bodies, shelf.StockBody{Unit: item.Unit, Fund: item.Fund}), last+1
+		}
+		bodies[last].Lines = append(bodies[last].Lines, line)
+	}
+	for _, b := range bodies {
+		all = append(all, stockRecords(b)...)
+	}
+	if all == nil {
+		return nil, reason.New("shelf/lines", shelf.MaxLines)
+	}
+	return all, nil
+}
+
+// stockRecords splits b into as many records as it needs. Only the first names its source.
+func stockRecords(b shelf.StockBody) (all []command.Unsigned) {
+	for _, run := range splitForBodies(b.Lines, fieldsSize) {
+		for b.Lines = range slices.Chunk(run, shelf.MaxLines) {
+			all = append(all, command.FieldRecord(shelf.KindStock, b)...)
+			b.Source = record.ID{}
+		}
+	}
+	return all
+}
+
+// readItem returns the item as in changes it, and the line that says so.
+func (cmd StockShelf) readItem(a *command.Author, in ShelfItem) (item shelf.Item, l shelf.StockLine, err error) {
+	name := text.Line(in.Name)
+	code := cmp.Or(text.Line(in.Code), text.Begin(name, order.MaxCodeLen-1))
+	item, unknown := FindItem(a.State, cmp.Or(in.Code, name))
+	switch {
+	case unknown != nil && (name == "" || in.Remove || in.Existing):
+		return item, l, unknown
+	case unknown != nil && in.Price == "":
+		return item, l, reason.New("shelf/no-price", name)
+	case in.Add != "" && in.Counted != "":
+		return item, l, reason.New("shelf/add-or-count")
+	case unknown != nil:
+		item = shelf.Item{Code: code, Unit: cmd.Unit, Per: 1}
+		if in.Weighed {
+			item.Per = order.Kilogram
+		}
+	}
+	before := item
+	if item, err = in.remeasure(a, item, unknown == nil); err != nil {
+		return item, l, err
+	}
+	item.Name = cmp.Or(name, item.Name)
+	if in.Price != "" {
+		u, n, err := command.ReadAmount(a.State, in.Price, item.Unit)
+		if err != nil {
+			return item, l, reason.New("order/in-article", item.Name, err)
+		}
+		item.Unit, item.Price = u.Code, n
+	}
+	if cmd.Fund != "" {
+		if item.Fund, err = payments.FundOrTreasury(a, cmd.Fund); err != nil {
+			return item, l, err
+		}
+	}
+	l = shelf.StockLine{
+		Code: item.Code, Name: item.Name, Per: item.Per, Price: item.Price,
+		Counted: in.Counted != "", Remove: in.Remove,
+	}
+	if unknown == nil {
+		l.StockOnly, l.Remeasure = item == before, item.Per != before.Per || item.Unit != before.Unit
+	}
+	l.Change, err = ReadQuantity(item.Article(), cmp.Or(in.Add, in.Counted))
+	return item, l, err
+}
+
+// remeasure returns an item with the measure and unit that in asks for.
+func (in ShelfItem) remeasure(a *command.Author, item shelf.Item, exists bool) (shelf.Item, error) {
+	before := item
+	per, ok := map[string]int64{"": item.Per, "piece": 1, "kg": order.Kilogram}[in.Per]
+	if !ok {
+		return item, reason.New("shelf/per", in.Per)
+	}
+	item.Per = per
+	if in.Unit != "" {
+		u, err := view.FindUnit(a.State, in.Unit)
+		if err != nil {
+			return item, err
+		}
+		item.Unit = u.Code
+	}
+	switch {
+	case !exists || item == before:
+		return item, nil
+	case in.Price == "":
+		return item, reason.New("shelf/needs-price", item.Name)
+	case item.Per != before.Per && in.Counted == "" && item.Quantity != 0:
+		return item, reason.New("shelf/needs-count", item.Name)
+	}
+	return item, nil
+}
+
+// ShelveSurplus puts what nobody received from a settled order on the shelf, at the order's prices.
+type ShelveSurplus struct {
+	Order string `json:"order"`
+}
+
+func (cmd ShelveSurplus) Records(a *command.Author) ([]command.Unsigned, error) {
+	o, err := FindOrder(a.State, cmd.Order)
+	if err != nil {
+		return nil, err
+	}
+	b := shelf.StockBody{Unit: o.Unit, Fund: o.Fund, Source: o.ID}
+	for _, sold := range Surplus(a.State, o.ID) {
+		var l shelf.StockLine
+		for _, l = range shelf.SurplusLines(o, sold) {
+			if !usedOtherwise(a.State, l, o.Unit) {
+				break
+			}
+		}
+		b.Lines = append(b.Lines, l)
+	}
+	if len(b.Lines) == 0 {
+		return nil, reason.New("shelf/no-surplus", o.ID)
+	}
+	return stockRecords(b), nil
+}
+
+// usedOtherwise reports whether the code of a line belongs to an item with another name, measure or unit.
+func usedOtherwise(s *coop.State, l shelf.StockLine, unit string) bool {
+	item, taken := s.Shop.Items.Get(shelf.ItemID(l.Code))
+	return taken && (!text.Same(item.Name, l.Name) || item.Per != l.Per || item.Unit != unit)
+}
+
+// TakeFromShelf books goods that the user takes from the shelf, and pays for them.
+type TakeFromShelf struct {
+	Items []TakenItem `json:"items"`
+	// the total that the user agreed to. If it is set and the prices now give another, the command is refused
+	Total string `json:"total,omitempty"`
+	Unit  string `json:"unit,omitempty"` // the currency of that total; by default that of the items
+}
+
+// TakenItem is a quantity of one item.
+type TakenItem struct {
+	Code     string `json:"code"`     // its code or name
+	Quantity string `json:"quantity"` // pieces, or a weight such as "1.5 kg" or "500 g"
+}
+
+// Booking returns the booking that w would make now.
+func (cmd TakeFromShelf) Booking(s *coop.State) (shelf.Booking, error) {
+	var lines []shelf.TakeLine
+	for _, in := range cmd.Items {
+		item, err := FindItem(s, in.Code)
+		if err != nil {
+			return shelf.Booking{}, err
+		}
+		quantity, err := ReadQuantity(item.Article(), in.Quantity)
+		if err != nil {
+			return shelf.Booking{}, err
+		}
+		if quantity > 0 {
+			lines = append(lines, shelf.TakeLine{
+				Code: item.Code, Quantity: quantity, Price: item.Price, Per: item.Per, Unit: item.Unit,
+			})
+		}
+	}
+	if lines == nil {
+		return shelf.Booking{}, reason.New("shelf/nothing-taken")
+	}
+	b, _, err := s.Shop.Price(lines)
+	return b, err
+}
+
+func (cmd TakeFromShelf) Records(a *command.Author) ([]command.Unsigned, error) {
+	b, err := cmd.Booking(a.State)
+	if err != nil {
+		return nil, err
+	}
+	u, agreed, err := command.ReadAmount(a.State, cmd.Total, cmp.Or(cmd.Unit, b.Unit))
+	if cmd.Total != "" && (err != nil || agreed != b.Total || u.Code != b.Unit) {
+		return nil, cmp.Or[error](err, reason.New("shelf/total-changed", reason.Amount{N: b.Total, Unit: b.Unit}))
+	}
+	// The rules would accept it as unpaid, but that is only for bookings that were covered when they were signed.
+	account := (ledger.AccountKey{Unit: b.Unit, Owner: a.Me.ID})
+	if b.Total > 0 {
+		if err := a.State.Ledger.Clone().Reserve(a.State.People, account, b.Total); err != nil {
+			return nil, err
+		}
+	}
+	var body shelf.TakeBody
+	for _, l := range b.Lines {
+		line := shelf.TakeLine{Code: l.Code, Quantity: l.Quantity, Price: l.Price, Per: l.Per, Unit: b.Unit}
+		body.Lines = append(body.Lines, line)
+	}
+	return command.FieldRecord(shelf.KindTake, body), payments.CheckOffline(a, b.Unit, b.Total)
+}
+
+// PayBooking pays one of the user's unpaid bookings.
+type PayBooking struct {
+	Booking string `json:"booking"`
+}
+
+func (cmd PayBooking) Records(a *command.Author) ([]command.Unsigned, error) {
+	b, err := FindBooking(a.State, cmd.Booking)
+	if err == nil && b.Status == shelf.Unpaid {
+		err = payments.CheckOffline(a, b.Unit, b.Total)
+	}
+	return command.FieldRecord(shelf.KindPay, shelf.BookingBody{Booking: b.ID}), err
+}
+
+// RefundBooking reverses someone else's booking: the goods return to the stock, and any payment is refunded.
+type RefundBooking struct {
+	Booking string `json:"booking"`
+}
+
+func (cmd RefundBooking) Records(a *command.Author) ([]command.Unsigned, error) {
+	b, err := FindBooking(a.State, cmd.Booking)
+	return command.FieldRecord(shelf.KindRefund, shelf.BookingBody{Booking: b.ID}), err
+}

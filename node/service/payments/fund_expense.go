@@ -1,0 +1,173 @@
+package payments
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/fund"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/text"
+	"coop/node/command"
+	"coop/node/service/tax"
+	"coop/node/view"
+)
+
+// ClaimExpense asks the co-op to pay an expense.
+type ClaimExpense struct {
+	Amount string `json:"amount"` // such as "12.50" or "12,50 euro"
+	// defaults to the unit named in the amount, then to the fund's only unit, then to the co-op's first
+	Unit     string   `json:"unit,omitempty"`
+	Note     string   `json:"note"`               // what the money was spent on
+	Fund     string   `json:"fund,omitempty"`     // a name or an ID prefix; defaults to the treasury
+	Payee    string   `json:"payee,omitempty"`    // a person or a supplier; defaults to the user
+	Receipts []string `json:"receipts,omitempty"` // the names of photos that were added before
+
+	// The remaining fields need rules version 3.
+	Day        string   `json:"day,omitempty"`        // the receipt's date, as YYYY-MM-DD
+	Categories []string `json:"categories,omitempty"` // each as "NAME=AMOUNT"; one may omit its amount
+	Attached
+}
+
+func (cmd ClaimExpense) Records(a *command.Author) (_ []command.Unsigned, err error) {
+	b := fund.ClaimBody{Text: text.Line(cmd.Note), Receipts: cmd.Receipts}
+	if b.Fund, err = payingFund(a, cmd.Fund); err != nil {
+		return nil, err
+	}
+	if strings.TrimSpace(cmd.Payee) != "" {
+		if b.Payee, err = view.FindAccount(a.State, cmd.Payee); err != nil {
+			return nil, err
+		}
+	}
+	u, n, err := command.ReadPositiveAmount(a.State, cmd.Amount,
+		cmp.Or(cmd.Unit, command.NamedUnit(a.State, cmd.Amount), onlyUnit(a, b.Fund)))
+	b.Unit, b.Amount = u.Code, n
+	if err == nil && cmd.Day != "" {
+		b.Purpose.Day, err = a.ReadEntryDay(cmd.Day)
+	}
+	if err == nil && len(cmd.Categories) > 0 {
+		b.Purpose.Split, err = tax.ReadSplit(a, cmd.Categories, b.Unit, b.Amount)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return WithAttached(a, cmd.Attached, record.ID{}, fund.KindClaim, func(doc record.ID) any {
+		b.Purpose.Document = doc
+		return b
+	})
+}
+
+// onlyUnit returns the unit in which an owner has entries, or "" unless there is exactly one.
+func onlyUnit(a *command.Author, owner record.ID) (code string) {
+	for _, u := range a.State.People.Units {
+		if a.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: owner}).Entries == 0 {
+			continue
+		}
+		if code != "" {
+			return ""
+		}
+		code = u.Code
+	}
+	return code
+}
+
+// ApproveExpense approves someone else's claim, which is paid if that completes its approval. Approving again
+// retries a payment for which the money was lacking.
+type ApproveExpense struct {
+	Expense string `json:"expense"` // an ID prefix
+	Note    string `json:"note,omitempty"`
+}
+
+func (cmd ApproveExpense) Records(a *command.Author) ([]command.Unsigned, error) {
+	c, err := view.FindExpense(a.State, cmd.Expense)
+	return command.FieldRecord(fund.KindClaimAnswer, fund.AnswerBody{ID: c.ID, Yes: true, Note: text.Line(cmd.Note)}),
+		err
+}
+
+// RefuseExpense keeps a claim from being paid, until the user approves it after all.
+type RefuseExpense struct {
+	Expense string `json:"expense"` // an ID prefix
+	Note    string `json:"note,omitempty"`
+}
+
+func (cmd RefuseExpense) Records(a *command.Author) ([]command.Unsigned, error) {
+	c, err := view.FindExpense(a.State, cmd.Expense)
+	return command.FieldRecord(fund.KindClaimAnswer, fund.AnswerBody{ID: c.ID, Note: text.Line(cmd.Note)}), err
+}
+
+// CancelExpense withdraws the user's own claim.
+type CancelExpense struct {
+	Expense string `json:"expense"` // an ID prefix
+}
+
+func (cmd CancelExpense) Records(a *command.Author) ([]command.Unsigned, error) {
+	c, err := view.FindExpense(a.State, cmd.Expense)
+	return command.FieldRecord(fund.KindClaimCancel, fund.NameBody{ID: c.ID}), err
+}
+
+// ProposeProject adds a project to an open budget round.
+type ProposeProject struct {
+	Round  string `json:"round"` // a title or an ID prefix
+	Title  string `json:"title"`
+	Target string `json:"target"` // the amount that the project needs
+	Note   string `json:"note,omitempty"`
+}
+
+func (cmd ProposeProject) Records(a *command.Author) ([]command.Unsigned, error) {
+	r, err := FindRound(a.State, cmd.Round)
+	if err != nil {
+		return nil, err
+	}
+	_, target, err := command.ReadPositiveAmount(a.State, cmd.Target, r.Unit)
+	b := fund.ProjectBody{Round: r.ID, Title: text.Line(cmd.Title), Target: target, Text: text.Line(cmd.Note)}
+	return command.FieldRecord(fund.KindProject, b), err
+}
+
+// PledgeInRound replaces all of the user's pledges in an open budget round.
+type PledgeInRound struct {
+	Round   string          `json:"round"` // a title or an ID prefix
+	Pledges []ProjectPledge `json:"pledges"`
+}
+
+// ProjectPledge is one of the pledges of a [PledgeInRound].
+type ProjectPledge struct {
+	Project string `json:"project"` // a title or an ID prefix
+	Amount  string `json:"amount"`  // nothing is pledged if it is empty or zero
+}
+
+func (cmd PledgeInRound) Records(a *command.Author) ([]command.Unsigned, error) {
+	r, err := FindRound(a.State, cmd.Round)
+	if err != nil {
+		return nil, err
+	}
+	b := fund.PledgeBody{Round: r.ID}
+	for _, typed := range cmd.Pledges {
+		p, unknown := FindProject(a.State, r.ID, typed.Project)
+		_, n, err := command.ReadAmount(a.State, cmp.Or(strings.TrimSpace(typed.Amount), "0"), r.Unit)
+		if err := cmp.Or(unknown, err); err != nil {
+			return nil, err
+		}
+		if n > 0 {
+			b.Pledges = append(b.Pledges, fund.Pledge{Project: p.ID, Amount: n})
+		}
+	}
+	return command.FieldRecord(fund.KindPledge, b), nil
+}
+
+// CloseRound states, as a teller, that a budget round is over. A running node does that by itself when the time
+// comes.
+type CloseRound struct {
+	Round string `json:"round"`           // a title or an ID prefix
+	Early bool   `json:"early,omitempty"` // whether to do so before its last day has ended
+}
+
+func (cmd CloseRound) Records(a *command.Author) ([]command.Unsigned, error) {
+	r, err := FindRound(a.State, cmd.Round)
+	if err == nil && !cmd.Early && !r.Closed {
+		if err = a.CheckClock(); err == nil && r.ClosesAt > a.Now.UnixMilli() {
+			err = reason.New("round/not-over")
+		}
+	}
+	return command.FieldRecord(fund.KindRoundClose, fund.NameBody{ID: r.ID}), err
+}

@@ -1,0 +1,285 @@
+package payments
+
+import (
+	"bytes"
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/text"
+	"coop/node/reminder"
+	"coop/node/view"
+)
+
+// IsUnusedLink reports whether id is that of a guest who had no payments before becoming a member's first device.
+func IsUnusedLink(v *view.View, id record.ID) bool {
+	return v.State.People.Linked(id) && !slices.ContainsFunc(v.State.People.Units, func(u member.Unit) bool {
+		return v.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Entries > 0
+	})
+}
+
+// CompareAccounts orders people first, then awaited people, then the treasury.
+func CompareAccounts(v *view.View, a, b record.ID) int {
+	place := func(id record.ID) int {
+		switch {
+		case id == v.State.People.Coop:
+			return 2
+		case v.State.People.Awaited.Has(id):
+			return 1
+		}
+		return 0
+	}
+	return cmp.Or(cmp.Compare(place(a), place(b)), a.Compare(b))
+}
+
+// PaymentOfRecord returns the payment or request that a record creates or answers.
+func PaymentOfRecord(v *view.View, act record.ID) (ledger.Payment, bool) {
+	if p, ok := v.State.Ledger.Payments.Get(act); ok {
+		return p, true
+	}
+	ref, held := v.Coop.History().Find(act)
+	if !held {
+		return ledger.Payment{}, false
+	}
+	var answer ledger.AnswerBody
+	r, _ := coop.Unwrap(v.Load(ref))
+	if !strings.HasPrefix(r.Kind, "ledger/") || record.Unmarshal(r.Body, &answer) != nil {
+		return ledger.Payment{}, false
+	}
+	return v.State.Ledger.Payments.Get(answer.ID)
+}
+
+// PeriodAwaitingWitness returns the period that a record ends, and whether it stays open for lack of a witness.
+func PeriodAwaitingWitness(v *view.View, act record.ID) (period.PeriodNumber, bool) {
+	ref, held := v.Coop.History().Find(act)
+	if !held || v.Coop.History().At(ref).Kind != period.KindEnd {
+		return 0, false
+	}
+	var end period.EndBody
+	if record.UnmarshalFields(v.Load(ref).Body, &end, member.Rules) != nil {
+		return 0, false
+	}
+	open, ok := v.State.Books.Open(v.State.People)
+	return end.Period, ok && open.Number == end.Period && v.State.BooksEnv().NeedsWitness(open)
+}
+
+const (
+	// duplicateWindow is how long a completed payment counts as recent.
+	duplicateWindow = 24 * time.Hour
+
+	// maxDuplicateScan bounds how many of the co-op's latest payments are compared.
+	maxDuplicateScan = 2000
+)
+
+// DuplicatePayment returns the latest payment or request that equals p in direction, accounts, unit and amount, and
+// that is either unanswered or was completed in the last 24 hours. Notes are ignored, because someone who repeats a
+// payment by mistake may word it differently.
+func DuplicatePayment(v *view.View, p ledger.Payment) (found ledger.Payment, ok bool) {
+	return DuplicatePaymentOn(v, p, v.Today())
+}
+
+// DuplicatePaymentOn is like [DuplicatePayment] for a payment of some day. One that states another day differs.
+func DuplicatePaymentOn(v *view.View, p ledger.Payment, day bank.Day) (found ledger.Payment, ok bool) {
+	same := func(o ledger.Payment) bool {
+		return o.Asked == p.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount &&
+			cmp.Or(bank.Day(v.State.Ledger.StatedDay(o)), day) == day
+	}
+	for _, o := range v.State.Ledger.Pending(initiator(p)) {
+		if same(o) && (!ok || o.Number > found.Number) {
+			found, ok = o, true
+		}
+	}
+	for o := range view.FirstOf(v.State.Ledger.Latest(math.MaxUint64), maxDuplicateScan) {
+		if ok && o.Number <= found.Number {
+			break
+		}
+		if same(o) && o.Status == ledger.StatusAccepted && v.Now.Sub(time.UnixMilli(o.Time)) < duplicateWindow {
+			return o, true
+		}
+	}
+	return found, ok
+}
+
+// DuplicateProposal returns an open proposal with the same effects, or nil. Proposals without effects are compared
+// by title instead.
+func DuplicateProposal(v *view.View, title string, effects []proposal.Effect) *proposal.Proposal {
+	encoded := record.Marshal(effects)
+	for _, p := range v.OpenProposals() {
+		switch {
+		case len(p.Effects) != len(effects):
+		case len(effects) == 0 && title != "" && text.Same(p.Title, text.Line(title)),
+			len(effects) > 0 && bytes.Equal(record.Marshal(p.Effects), encoded):
+			return p
+		}
+	}
+	return nil
+}
+
+func describeMoney(_ *view.View, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case ledger.KindTransfer:
+		var b ledger.TransferBody
+		if record.Unmarshal(r.Body, &b) == nil {
+			return view.WithNote("record/pays", b.Note, reason.Amount{N: b.Amount, Unit: b.Unit}, b.To)
+		}
+	case ledger.KindRequest:
+		var b ledger.RequestBody
+		if record.Unmarshal(r.Body, &b) == nil {
+			return view.WithNote("record/asks", b.Note, reason.Amount{N: b.Amount, Unit: b.Unit}, b.From)
+		}
+	case ledger.KindDated:
+		if b, ok := view.DecodeFields[ledger.DatedBody](r); ok {
+			sum, day := reason.Amount{N: b.Amount, Unit: b.Unit}, bank.Day(b.Day).String()
+			if b.Note == "" {
+				return reason.New("slip/says", sum, b.From, b.To, day)
+			}
+			return reason.New("slip/says-note", sum, b.From, b.To, day, b.Note)
+		}
+	case ledger.KindAccept, ledger.KindDecline, ledger.KindCancel:
+		var b ledger.AnswerBody
+		if record.Unmarshal(r.Body, &b) == nil {
+			_, verb, _ := strings.Cut(r.Kind, "/")
+			return view.WithNote("record/"+verb+"s", b.Note, b.ID)
+		}
+	case ledger.KindRule:
+		var b ledger.RuleBody
+		if record.Unmarshal(r.Body, &b) == nil {
+			return describeRule(b)
+		}
+	case ledger.KindInstalment:
+		var b ledger.InstalmentBody
+		if record.Unmarshal(r.Body, &b) == nil {
+			return view.WithNote("record/instalment", b.Note, b.Number, b.Line, b.Proposal)
+		}
+	}
+	return nil
+}
+
+// describeRule describes an auto-accept rule.
+func describeRule(b ledger.RuleBody) *reason.Reason {
+	var clauses []*reason.Reason
+	for _, c := range b.Accepts {
+		most := reason.Amount{N: c.Max, Unit: c.Unit}
+		if len(c.From) == 0 {
+			clauses = append(clauses, reason.New("record/rule-for-all", most))
+		} else {
+			clauses = append(clauses, reason.New("record/rule-for", most, c.From))
+		}
+	}
+	if clauses == nil {
+		return reason.New("record/rule-none")
+	}
+	return reason.New("record/rule", clauses)
+}
+
+func notifyOfPayment(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
+	switch kind {
+	case ledger.KindTransfer, ledger.KindRequest, ledger.KindInstalment, ledger.KindDated:
+		notifyOfTransfer(r, n)
+	case ledger.KindAccept, ledger.KindDecline:
+		notifyOfAnswer(r, n, ref)
+	}
+}
+
+// notifyOfTransfer reports a payment or request to the user and, to a treasurer, a payment into the treasury.
+func notifyOfTransfer(r *view.Notifier, n view.Notification) {
+	p, ok := r.State.Ledger.Payments.Get(n.ID)
+	if !ok || p.Status == ledger.StatusCancelled || p.Status == ledger.StatusDeclined {
+		return
+	}
+	sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+	switch {
+	case p.Asked && p.From == r.Me.ID && p.Status == ledger.StatusPending:
+		what := reason.New("news/asks", p.To, sum)
+		if p.By != p.To { // someone else entered it from a slip
+			what = r.WithHelper(what, p.ID)
+		}
+		r.Notify(n, view.WhyAccount, p.ID, what)
+	case !p.Asked && p.To == r.Me.ID:
+		r.Notify(n, view.WhyAccount, p.ID, reason.New("news/pays", p.From, sum))
+	case !p.Asked && p.To == r.State.People.Coop && r.Me.Holds(member.Treasurer):
+		r.Notify(n, view.WhyTreasurer, p.ID, reason.New("news/pays-in", p.From, sum))
+	}
+}
+
+// notifyOfAnswer reports the answer to a payment or request that the user made, and the refusal of one that they
+// entered as a helper.
+func notifyOfAnswer(r *view.Notifier, n view.Notification, ref history.Ref) {
+	var b ledger.AnswerBody
+	if record.Unmarshal(r.Load(ref).Body, &b) != nil {
+		return
+	}
+	p, ok := r.State.Ledger.Payments.Get(b.ID)
+	helper, _ := r.State.People.Acted.Get(b.ID)
+	if !ok || (p.By != r.Me.ID && (helper != r.Me.ID || p.Status != ledger.StatusDeclined)) {
+		return
+	}
+	sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+	switch {
+	case p.Status == ledger.StatusAccepted:
+		r.Notify(n, view.WhyAccount, p.ID, reason.New("news/accepted", n.By, sum))
+	case p.Status == ledger.StatusDeclined && p.Asked && p.To != r.Me.ID && r.State.Ledger.StatedDay(p) != 0:
+		r.Notify(n, view.WhyAccount, p.ID, reason.New("news/declined-slip", n.By, sum, p.To))
+	case p.Status == ledger.StatusDeclined && p.Asked:
+		r.Notify(n, view.WhyAccount, p.ID, reason.New("news/declined-request", n.By, sum))
+	case p.Status == ledger.StatusDeclined:
+		r.Notify(n, view.WhyAccount, p.ID, reason.New("news/declined", n.By, sum))
+	}
+}
+
+const TaskConfirm view.TaskKind = "confirm" // answer a payment or a payment request
+
+// PaymentSubject is the [view.Subject] of payments and payment requests.
+var PaymentSubject = view.Subject{
+	Tasks: []view.TaskSource{
+		{Kind: TaskConfirm, Find: confirmTasks, BeforeUpgrade: true, ForAccount: true, Awaited: true},
+	},
+	Kinds:          []view.ItemKind{{Name: "payment", Reminders: reminder.Money}},
+	DescribeRecord: describeMoney,
+	NotifyOfOthers: notifyOfPayment,
+}
+
+// AwaitingAnswer returns the payments that the user has to accept and the requests that the user is asked to pay.
+func AwaitingAnswer(v *view.View) (pending []ledger.Payment) {
+	for _, p := range v.State.Ledger.Pending(v.Me.ID) {
+		forOfficer := p.To == v.Own().Me.ID && v.Me.WithoutDevice() // a helper cannot pay their own request
+		if p.Answerer() == v.Me.ID && !forOfficer {
+			pending = append(pending, p)
+		}
+	}
+	return pending
+}
+
+// initiator returns the account that made a payment or sent a request.
+func initiator(p ledger.Payment) record.ID {
+	if p.Asked {
+		return p.To
+	}
+	return p.From
+}
+
+func confirmTasks(v *view.View) (list view.TaskList) {
+	for _, p := range view.Interleave(AwaitingAnswer(v), initiator) {
+		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+		what := reason.New("task/accept", p.From, sum)
+		if p.Asked {
+			what = reason.New("task/pay", p.To, sum)
+		}
+		if doubt := SlipDoubt(v, p); doubt != nil {
+			what = reason.New("task/doubted", what, doubt)
+		}
+		list.Add(view.Task{What: what, Payment: &p})
+	}
+	return list
+}

@@ -1,0 +1,233 @@
+package people
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
+	"coop/node/service/tellers"
+	"coop/node/view"
+)
+
+// Wants describes a join or recovery request and how to answer it.
+func Wants(v *view.View, c view.PendingJoin) *reason.Reason {
+	if !c.Recovers() {
+		if doubts := view.Doubts(v.State, c.Request); doubts != nil {
+			return reason.New("newcomer/joins-doubted", c.Request.Name, c.Request.Device, doubts)
+		}
+		return reason.New("newcomer/joins", c.Request.Name, c.Request.Device)
+	}
+	return reason.New("newcomer/recovers", c.Request.Recovers, tellers.NewKeys(v, c.Request))
+}
+
+func describePeople(_ *view.View, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case coop.KindAck:
+		return reason.New("record/ack")
+	case member.KindLeave:
+		return reason.New("record/leaves")
+	case member.KindFound:
+		if f, err := member.ParseFounding(r.Body); err == nil {
+			return describeFounding(f)
+		}
+	case member.KindRename:
+		if name, err := member.ParseRename(r); err == nil {
+			return reason.New("record/renames", name)
+		}
+	case member.KindSpare:
+		return reason.New("record/names-spare")
+	case member.KindRotate:
+		if request, err := member.ParseJoinRequest(r.Body); err == nil {
+			return reason.New("record/rotates", request.Recovers)
+		}
+	case member.KindIntroduce:
+		if request, err := member.ParseJoinRequest(r.Body); err == nil {
+			return reason.New("record/introduces", request.Name)
+		}
+	case member.KindAdmit:
+		if a, err := member.ParseAdmission(r); err == nil {
+			return reason.New("record/admits", a.Request.Name, a.Request.Member())
+		}
+	case member.KindInvite:
+		if i, err := member.ParseInvitation(r); err == nil {
+			return describeInvite(i)
+		}
+	case member.KindUninvite:
+		if key, err := member.ParseRevoked(r); err == nil {
+			return reason.New("record/takes-invite-back", key)
+		}
+	}
+	return nil
+}
+
+func describeFounding(f member.Founding) *reason.Reason {
+	var founders []string
+	for _, p := range f.Founders {
+		founders = append(founders, p.Name)
+	}
+	return reason.New("record/founds", f.Name, founders)
+}
+
+func describeInvite(i member.Invitation) *reason.Reason {
+	says := reason.New("record/invites", i.Key, i.Uses)
+	if i.Expires != 0 {
+		says = reason.New("record/invites-until", i.Key, i.Uses, time.UnixMilli(i.Expires))
+	}
+	if i.Asks {
+		return reason.New("record/invites-asking", says)
+	}
+	return says
+}
+
+func notifyOfMembership(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
+	switch kind {
+	case member.KindAdmit:
+		readAdmission(r, n, ref)
+	case member.KindLeave:
+		if author, _ := r.State.People.Members.Get(n.By); author.Status == member.StatusLeft {
+			r.Notify(n, view.WhyAll, n.By, reason.New("news/left", n.By))
+		}
+	}
+}
+
+// notifyOfKeyChange reports a new spare phrase or a key rotation. It also notifies the owner of the signing device,
+// because a thief may have used it.
+func notifyOfKeyChange(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
+	if kind != member.KindSpare && kind != member.KindRotate {
+		return
+	}
+	if _, void := r.State.Problem(n.ID); void {
+		return
+	}
+	if request, err := member.ParseJoinRequest(r.Load(ref).Body); err == nil {
+		r.Notify(n, view.WhyAll, request.Recovers, reason.New("news/rotated", request.Recovers))
+	} else if n.By == r.Me.ID {
+		r.Notify(n, view.WhyYours, r.Me.ID, reason.New("news/spare"))
+	}
+}
+
+func readAdmission(r *view.Notifier, n view.Notification, ref history.Ref) {
+	a, err := member.ParseAdmission(r.Load(ref))
+	if err != nil {
+		return
+	}
+	if m, ok := r.State.People.Person(a.Request.Member()); ok && m.Admitted == n.ID {
+		r.Notify(n, view.WhyAll, m.ID, reason.New("news/came", m.ID, n.By))
+	}
+}
+
+const TaskAdmit view.TaskKind = "admit" // answer a join or recovery request
+
+const TaskProposeMembers view.TaskKind = "propose-members" // propose the guests as members
+
+// AdmissionSubject is the [view.Subject] of joining and leaving.
+var AdmissionSubject = view.Subject{
+	// Before the upgrade, it has only the requests to recover an account.
+	Tasks:          []view.TaskSource{{Kind: TaskAdmit, Find: admitTasks, BeforeUpgrade: true}},
+	DescribeRecord: describePeople,
+	Notify:         notifyOfKeyChange,
+	NotifyOfOthers: notifyOfMembership,
+}
+
+// GuestSubject is the [view.Subject] of guests who could become members.
+var GuestSubject = view.Subject{
+	Tasks: []view.TaskSource{{Kind: TaskProposeMembers, Find: proposeMembersTasks}},
+}
+
+// AwaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
+// that are left out.
+func AwaitingAdmission(v *view.View) (requests []view.PendingJoin, hidden int) {
+	requests, hidden = view.WithoutFlood(v.PendingJoins())
+	votes := v.Me.Status == member.StatusMember
+	if !votes {
+		hidden = 0
+	}
+	mayAnswer := func(c view.PendingJoin) bool {
+		mayAdmit := !v.MustUpgrade() && (v.Me.Holds(member.Sponsor) || mustForward(v, c))
+		return mayAdmit || (c.Recovers() && votes)
+	}
+	return slices.DeleteFunc(requests, func(c view.PendingJoin) bool { return !mayAnswer(c) }), hidden
+}
+
+// mustForward reports whether c is from someone whom the user invited into their household, and has not been forwarded.
+func mustForward(v *view.View, c view.PendingJoin) bool {
+	people := v.State.People
+	i, known := people.Invites.Get(c.Request.Invite)
+	return known && i.By == v.Me.ID && people.ForHousehold(i) && !people.Carried.Has(c.Request.Member())
+}
+
+func admitTasks(v *view.View) view.TaskList {
+	requests, hidden := AwaitingAdmission(v)
+	list := view.TaskList{Hidden: hidden}
+	for _, c := range requests {
+		list.Add(view.Task{What: Wants(v, c), Join: &c})
+	}
+	if v.Me.Holds(member.Sponsor) && !v.MustUpgrade() {
+		for _, c := range Forwarded(v) {
+			list.Add(view.Task{What: Wants(v, view.PendingJoin{Request: c.Request}), Carried: &c})
+		}
+	}
+	return list
+}
+
+// maxForwarded bounds the result of [Forwarded].
+const maxForwarded = 10
+
+// Forwarded returns up to ten join requests that other members forwarded to the sponsors, taking each of those
+// members in turn. It leaves out requests that the user refused or that were also made directly at this node.
+func Forwarded(v *view.View) (all []member.Carried) {
+	for _, w := range v.State.People.Carried.All() {
+		direct := slices.ContainsFunc(v.Joins, func(c view.PendingJoin) bool {
+			return c.Request.Device == w.Request.Device
+		})
+		if !direct && (v.Refused == nil || !v.Refused(w.Request)) {
+			all = append(all, w)
+		}
+	}
+	all = view.Interleave(all, func(w member.Carried) record.ID { return w.By })
+	return all[:min(len(all), maxForwarded)]
+}
+
+// proposeMembersTasks gives a sponsor a single task for all guests who are not the subject of an open proposal.
+// If it is dismissed, it returns when another guest joins.
+func proposeMembersTasks(v *view.View) (list view.TaskList) {
+	if !v.Me.Holds(member.Sponsor) {
+		return list
+	}
+	var guests []record.ID
+	var newest member.Member
+	for id, m := range v.State.People.Members.All() {
+		if m.Status != member.StatusAssociate || len(guests) == proposal.MaxMembers || StatusUnderVote(v, id) ||
+			NeedsNoMembership(v, m) ||
+			(slices.Contains(v.State.People.Endorsers(id), v.Me.ID) && v.AdmitsByEndorsement()) {
+			continue
+		}
+		guests = append(guests, id)
+		if m.Since >= newest.Since {
+			newest = m
+		}
+	}
+	if guests != nil {
+		list.Add(view.Task{
+			What: reason.New("task/propose-members", guests), People: guests,
+			Dismiss: view.DismissKey(TaskProposeMembers, newest.Admitted),
+		})
+	}
+	return list
+}
+
+// StatusUnderVote reports whether an open proposal would make a guest a member or an archive, or expel them.
+func StatusUnderVote(v *view.View, guest record.ID) bool {
+	return v.UnderVote(func(e proposal.Effect) bool {
+		switch e.Kind {
+		case proposal.EffectMembers, proposal.EffectArchive, proposal.EffectExpel, proposal.EffectEndMembership:
+			return e.Member == guest || slices.Contains(e.Members, guest)
+		}
+		return false
+	})
+}

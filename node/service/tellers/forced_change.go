@@ -1,0 +1,157 @@
+package tellers
+
+import (
+	"bytes"
+	"encoding/base64"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/node/command"
+	"coop/node/service/peers"
+)
+
+// forcedChangeMagic is the first line of the file that members pass around to collect
+// signatures for a re-seating.
+const forcedChangeMagic = "coop/1 reseat\n"
+
+// ForcedChangeProgress is the progress of a re-seating: a forced change of the tellers (validators)
+// that members sign when the current tellers are unreachable.
+type ForcedChangeProgress struct {
+	File    []byte       // the file to pass to the next signer
+	Tellers []record.Key // the devices of the new tellers
+	Signed  []record.ID  // the members who have signed validly
+	Missing []record.ID  // the members who have not signed yet
+	Needs   int          // the number of signatures required
+	ID      record.ID    // the id of the record, or zero until enough have signed
+}
+
+// ForcedChangeStep is a command that starts, signs or inspects a re-seating.
+type ForcedChangeStep interface {
+	Terms(*command.Author) (member.ForcedChange, error)
+	Signs() (sign, again bool) // again: even if this node has signed a different one
+}
+
+// ReplaceTellers starts a forced change of the tellers. While the current tellers are
+// reachable, use a proposal instead.
+type ReplaceTellers struct {
+	Tellers []string `json:"tellers"`         // the new tellers, each NAME or NAME/COMPUTER
+	Force   bool     `json:"force,omitempty"` // proceed even if the tellers are reachable
+	// proceed even if this node has signed a different change, which will never be completed
+	Again bool `json:"again,omitempty"`
+	// the recovery phrase; needed only on a computer that is not confirmed and does not store it
+	Words string `json:"words,omitempty"`
+}
+
+// Terms returns the re-seating to sign.
+func (w ReplaceTellers) Terms(a *command.Author) (member.ForcedChange, error) {
+	if !w.Force && peers.Reachable(a.View) {
+		return member.ForcedChange{}, reason.New("reseat/not-needed")
+	}
+	keys, err := resolveSeats(a, w.Tellers, func(m member.Member) (record.Key, error) { return findReplacement(a, m) })
+	return member.ForcedChange{After: a.State.Last, Replaces: a.State.ForcedBy, Tellers: keys}, err
+}
+
+// findReplacement is stricter than [findSeat], because only another forced change could correct a wrong guess.
+// It accepts a phone if that is what the node advises.
+func findReplacement(a *command.Author, m member.Member) (record.Key, error) {
+	key, err := findSeat(a, m)
+	switch {
+	case reason.Is(err, "teller/only-phone") && slices.Equal(AdvisedReplacement(a.View), []record.Key{key}):
+		return key, nil
+	case err == nil && Superseded(a.View, key):
+		return key, askWhichComputer(a, m, key)
+	}
+	return key, err
+}
+
+// Signs reports that starting a re-seating always signs it.
+func (w ReplaceTellers) Signs() (sign, again bool) { return true, w.Again }
+
+// SignForcedChange adds this member's signature to a forced change of the tellers. The record
+// is written as soon as enough members have signed. Spare signatures keep it valid if it
+// turns out that the members or their devices had changed.
+type SignForcedChange struct {
+	File  []byte `json:"file"`            // the file from the previous signer
+	Again bool   `json:"again,omitempty"` // proceed even if this node has signed a different change
+	Look  bool   `json:"look,omitempty"`  // only describe the change, without signing
+	// do not write the record while a member has not signed. Signing again without this writes it
+	Collect bool `json:"collect,omitempty"`
+	// the recovery phrase; needed only on a computer that is not confirmed and does not store it
+	Words string `json:"words,omitempty"`
+}
+
+// Terms returns the re-seating in w.File.
+func (w SignForcedChange) Terms(*command.Author) (r member.ForcedChange, err error) {
+	body, ok := bytes.CutPrefix(w.File, []byte(forcedChangeMagic))
+	if ok {
+		if body, err = base64.StdEncoding.DecodeString(string(bytes.TrimSpace(body))); err == nil {
+			r, err = member.ParseForcedChange(body)
+		}
+	}
+	if !ok || err != nil {
+		return r, reason.New("reseat/file")
+	}
+	return r, nil
+}
+
+// Signs reports that the command signs unless w.Look is set.
+func (w SignForcedChange) Signs() (sign, again bool) { return !w.Look, w.Again }
+
+// CheckForcedChange returns an error if r should not be signed, because by this node's state
+// it would undo committed operations or could not take effect.
+func CheckForcedChange(a *command.Author, r member.ForcedChange) error {
+	s := a.State
+	done := func(o coop.ForcedChange) bool {
+		return o.Reason.Zero() && o.After == r.After && o.Replaces == r.Replaces && slices.Equal(o.Tellers, r.Tellers)
+	}
+	switch {
+	case slices.ContainsFunc(s.ForcedChanges, done):
+		return reason.New("reseat/done")
+	case r.After != s.Last:
+		return reason.New("reseat/elsewhere")
+	case r.Replaces != s.ForcedBy:
+		return reason.New("reseat/replaced-since")
+	}
+	for _, key := range r.Tellers {
+		if s.People.Devices.Has(key) && !s.Committed.People.Devices.Has(key) {
+			return reason.New("reseat/device-not-minuted", key)
+		}
+	}
+	return s.Committed.People.CheckTellers(r.Tellers)
+}
+
+// ForcedChangeKey returns the key with which this computer signs a re-seating. That is its
+// device key, or the root key if the computer was added after the log stopped being
+// committed.
+func ForcedChangeKey(a *command.Author) (*record.Private, error) {
+	people := a.State.Committed.People
+	switch {
+	case people.Consents(a.Me.ID, a.Device):
+		return a.Key, nil
+	case !people.Consents(a.Me.ID, a.Me.Root):
+		return nil, reason.New("reseat/no-vote", a.Me.ID)
+	case a.Words == "":
+		return nil, reason.New("reseat/sign-elsewhere")
+	}
+	return a.Root("")
+}
+
+// ProgressOfForcedChange returns the progress of collecting signatures for r.
+func ProgressOfForcedChange(a *command.Author, r member.ForcedChange) ForcedChangeProgress {
+	people := a.State.Committed.People
+	file := append([]byte(forcedChangeMagic), base64.StdEncoding.EncodeToString(r.Encode())...)
+	out := ForcedChangeProgress{
+		File: append(file, '\n'), Tellers: r.Tellers, Needs: member.ForcedChangeNeeds(len(people.Voters())),
+	}
+	for _, s := range r.Sigs {
+		if people.Consents(s.Member, s.Key) && r.Verify(people.Coop, s) {
+			out.Signed = append(out.Signed, s.Member)
+		}
+	}
+	out.Missing = slices.DeleteFunc(slices.Clone(people.Voters()),
+		func(id record.ID) bool { return slices.Contains(out.Signed, id) })
+	return out
+}

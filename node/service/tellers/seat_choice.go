@@ -1,0 +1,77 @@
+package tellers
+
+import (
+	"slices"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/node/service/peers"
+	"coop/node/view"
+)
+
+// ReplacementCandidates returns the devices that a forced change could make tellers, by member. Only a committed
+// device qualifies. A phone is a poor teller, so one is listed only if it is among the advised.
+func ReplacementCandidates(v *view.View, advised []record.Key) (keys []record.Key) {
+	for _, m := range v.State.Committed.People.Members.All() {
+		for _, key := range m.Devices {
+			suitable := m.Status == member.StatusMember && !v.Coop.IsPhone(key)
+			if (suitable || slices.Contains(advised, key)) && mayReplace(v, key) {
+				keys = append(keys, key)
+			}
+		}
+	}
+	return keys
+}
+
+// mayReplace reports whether a forced change could make a device a teller.
+func mayReplace(v *view.View, key record.Key) bool {
+	return v.State.People.Stands(key) && v.State.Committed.People.CheckTellers([]record.Key{key}) == nil
+}
+
+// AdvisedReplacement returns the tellers to sign in if those that are unreachable now are lost.
+func AdvisedReplacement(v *view.View) []record.Key {
+	return suggestReplacement(v, peers.UnreachableTellers(v))
+}
+
+// ReplacementAdvice says how to go on in that case.
+func ReplacementAdvice(v *view.View) *reason.Reason {
+	return replaceTellers(v, peers.UnreachableTellers(v))
+}
+
+// suggestReplacement returns the tellers to sign in for those that are away. If no computer is left, it returns one
+// phone, which is enough to confirm a new computer and to pass a proposal.
+func suggestReplacement(v *view.View, away []record.Key) []record.Key {
+	fits := func(key record.Key) bool { return !slices.Contains(away, key) && mayReplace(v, key) }
+	if seats := Suggest(v, func(o member.Device) bool { return fits(o.Key) }); seats != nil {
+		return seats
+	}
+	var phones []candidate
+	for _, m := range v.State.People.Members.All() {
+		for _, key := range m.Devices {
+			if m.Status == member.StatusMember && v.Coop.IsPhone(key) && fits(key) && seemsActive(v, key) {
+				phones = append(phones, candidate{key: key, reachable: peers.Reached(v, key), wrote: v.Wrote(key)})
+			}
+		}
+	}
+	if phones == nil {
+		return nil
+	}
+	return []record.Key{slices.MinFunc(phones, candidate.compare).key}
+}
+
+// Superseded reports whether a device is unreachable, and another computer of its owner has been heard from since.
+// The owner's name alone is then no good way to choose it.
+func Superseded(v *view.View, key record.Key) bool {
+	device, _ := v.State.People.Devices.Get(key)
+	owner, _ := v.State.People.Members.Get(device.Member)
+	return !peers.Reached(v, key) && slices.ContainsFunc(Computers(v, owner), func(other record.Key) bool {
+		return peers.HeardFrom(v, other).After(peers.HeardFrom(v, key))
+	})
+}
+
+// Abandoned reports whether a device is [Superseded], and has not been heard from for a month.
+func Abandoned(v *view.View, key record.Key) bool {
+	heard := peers.HeardFrom(v, key)
+	return !heard.IsZero() && v.Now.Sub(heard) > silentAfter && Superseded(v, key)
+}

@@ -1,0 +1,88 @@
+package work
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/client"
+	"coop/crdt/rules/sale"
+	"coop/node/view"
+)
+
+// notifyOfClient tells workers of changes to their jobs, planners of new rates and of refusals, and an author of a
+// change that was rejected.
+func notifyOfClient(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
+	if kind == sale.KindClose && r.State.Clients.Booked.Len() > 0 && n.By != r.Me.ID {
+		readCancelledBooking(r, n, r.Load(ref))
+	}
+	if !strings.HasPrefix(kind, "job/") && !strings.HasPrefix(kind, "client/") {
+		return
+	}
+	switch problem, rejected := r.State.Problem(n.ID); {
+	case rejected && n.By == r.Me.ID:
+		r.Notify(n, view.WhyYours, r.Me.ID, reason.New("client/news-rejected", problem.Reason))
+	case rejected || n.By == r.Me.ID:
+	case kind == client.KindJob:
+		readJobPlan(r, n, r.Load(ref))
+	case kind == client.KindVisit:
+		readVisitChange(r, n, r.Load(ref))
+	case kind == client.KindEdit:
+		if b, _ := view.DecodeFields[client.EditBody](r.Load(ref)); len(b.Rates)+len(b.Dropped) > 0 && r.Me.Full() {
+			r.Notify(n, view.WhyAll, b.Client, reason.New("client/news-rate", n.By, b.Client))
+		}
+	case kind == client.KindDecline && client.MayPlan(r.State.People, r.Me):
+		b, _ := view.DecodeFields[client.DeclineBody](r.Load(ref))
+		j, _ := r.State.Clients.Jobs.Get(b.Job)
+		if v, ok := r.State.Clients.VisitOf(j, b.Date); ok && !b.Undo {
+			from, _ := VisitTimes(v)
+			r.Notify(n, view.WhyYours, j.ID, reason.New("job/news-declined", n.By, j.Client, from))
+		}
+	}
+}
+
+func readJobPlan(r *view.Notifier, n view.Notification, act *record.Record) {
+	b, _ := view.DecodeFields[client.JobBody](act)
+	j, _ := r.State.Clients.Jobs.Get(cmp.Or(b.Job, act.ID))
+	switch had, has := slices.Contains(b.Told, r.Me.ID), slices.Contains(b.Plan.Workers, r.Me.ID); {
+	case has && !had:
+		r.Notify(n, view.WhyYours, j.ID, reason.New("job/news-assigned", n.By, j.Client))
+	case had && !has && b.Plan.First != 0:
+		r.Notify(n, view.WhyYours, j.ID, reason.New("job/news-replaced", n.By, j.Client))
+	case had:
+		r.Notify(n, view.WhyYours, j.ID, reason.New("job/news-changed", n.By, j.Client))
+	}
+}
+
+func readVisitChange(r *view.Notifier, n view.Notification, act *record.Record) {
+	b, _ := view.DecodeFields[client.VisitBody](act)
+	j, _ := r.State.Clients.Jobs.Get(b.Job)
+	v, planned := r.State.Clients.VisitOf(j, b.Date)
+	from, _ := VisitTimes(v)
+	switch had, has := slices.Contains(b.Told, r.Me.ID), slices.Contains(v.Workers, r.Me.ID); {
+	case !planned || (!had && !has):
+	case b.Cancelled:
+		r.Notify(n, view.WhyYours, j.ID, reason.New("job/news-cancelled", n.By, j.Client, from))
+	case has && !v.Cancelled:
+		r.Notify(n, view.WhyYours, j.ID, reason.New("job/news-visit", n.By, j.Client, from))
+	case b.SetWorkers && !slices.Contains(b.Workers, r.Me.ID):
+		r.Notify(n, view.WhyYours, j.ID, reason.New("job/news-off-visit", n.By, j.Client, from))
+	}
+}
+
+func readCancelledBooking(r *view.Notifier, n view.Notification, act *record.Record) {
+	b, _ := view.DecodeFields[sale.CloseBody](act)
+	if _, rejected := r.State.Problem(n.ID); rejected || !b.Cancelled {
+		return
+	}
+	x, _ := r.State.Sales.Sales.Get(b.Sale)
+	for i := range x.Lines {
+		if v, ok := bookedVisit(r.View, x, i); ok && slices.Contains(v.Workers, r.Me.ID) {
+			from, _ := VisitTimes(v)
+			r.Notify(n, view.WhyYours, v.Job.ID, reason.New("job/news-cancelled", n.By, v.Job.Client, from))
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package work
+
+import (
+	"math"
+	"time"
+
+	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/member"
+	"coop/node/view"
+)
+
+// ShiftHours returns the entries that the user can add for shifts that were attended, by member and time. If who is
+// not empty, it names the only member. It leaves out the shifts that someone has typed as hours.
+func ShiftHours(v *view.View, who string) ([]hours.Line, error) {
+	lines, err := AllShiftHours(v, who)
+	return withoutTyped(v, lines), err
+}
+
+// AllShiftHours is like [ShiftHours], and includes the shifts that seem to have been typed.
+func AllShiftHours(v *view.View, who string) (lines []hours.Line, err error) {
+	var only member.Member
+	if who != "" {
+		if only, err = view.FindMember(v.State, who); err != nil {
+			return nil, err
+		}
+	}
+	confirmers := hours.ConfirmersOf(v.State.People)
+	for id, m := range v.State.People.Members.All() {
+		if m.Full() && (who == "" || id == only.ID) && (id == v.Me.ID || confirmers.May(v.Me.ID, id)) {
+			lines = append(lines, shiftHoursOf(v, id)...)
+		}
+	}
+	return lines, nil
+}
+
+// shiftHoursOf leaves out a shift that does not fit into its day, so that it cannot block the others.
+func shiftHoursOf(v *view.View, worker record.ID) (lines []hours.Line) {
+	minutes, entries := map[bank.Day]int64{}, map[bank.Day]int{}
+	for slot := range v.State.Shifts.AttendedBy(worker, math.MinInt64) {
+		if slot.From > v.Now.UnixMilli() || v.State.Hours.HasShift(worker, slot.Key) {
+			continue
+		}
+		shift, _ := v.State.Shifts.Shifts.Get(slot.Key.Shift)
+		l := hours.Line{
+			Worker: worker, Day: bank.DayOf(time.UnixMilli(slot.From)), Note: shift.Title, Shift: shift.ID,
+			Slot: slot.Key.Number, Minutes: (slot.Until - slot.From) / time.Minute.Milliseconds(),
+		}
+		if entries[l.Day] == 0 {
+			for e := range v.State.Hours.Between(worker, l.Day, l.Day) {
+				minutes[l.Day], entries[l.Day] = minutes[l.Day]+e.Minutes, entries[l.Day]+1
+			}
+		}
+		fits := minutes[l.Day]+l.Minutes <= hours.MaxMinutes && entries[l.Day] < hours.MaxPerDay
+		if fits && l.Day > 0 && l.Minutes > 0 {
+			minutes[l.Day], entries[l.Day] = minutes[l.Day]+l.Minutes, entries[l.Day]+1
+			lines = append(lines, l)
+		}
+	}
+	return lines
+}

@@ -1,0 +1,39 @@
+package work
+
+import (
+	"coop/crdt/coop"
+	"coop/crdt/record"
+	"coop/crdt/rules/bank"
+	"coop/crdt/rules/member"
+	"coop/node/view"
+)
+
+// A Stay is the time from a person's admission to their departure.
+type Stay struct {
+	From, Until int64      // Unix milliseconds
+	End         member.Row // the departure in the register, or 0 while the stay lasts
+}
+
+// Stays returns each person's stays, oldest first.
+func Stays(v *view.View) map[record.ID][]Stay {
+	all, h := map[record.ID][]Stay{}, v.Coop.History()
+	for row, c := range v.State.People.Register.All() {
+		act, _ := h.Find(c.Act)
+		own := all[c.Member]
+		switch present := len(own) > 0 && own[len(own)-1].End == 0; {
+		case present && c.Status.Gone():
+			own[len(own)-1].Until, own[len(own)-1].End = h.At(act).Time, row
+		case !present && !c.Status.Gone():
+			all[c.Member] = append(own, Stay{From: h.At(act).Time})
+		}
+	}
+	return all
+}
+
+func LeftBefore(s *coop.State, stays func() map[record.ID][]Stay, who record.ID, day bank.Day) bool {
+	if m, _ := s.People.Members.Get(who); !m.Gone() {
+		return false
+	}
+	own := stays()[who]
+	return len(own) > 0 && day > view.DayAt(own[len(own)-1].Until)
+}

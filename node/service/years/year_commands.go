@@ -1,0 +1,91 @@
+package years
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
+	"coop/crdt/text"
+	"coop/node/command"
+	"coop/node/view"
+)
+
+// SignYear approves the accounts of a financial year that has ended, as an auditor.
+type SignYear struct {
+	Year       string `json:"year"`             // such as "2026"
+	Digest     string `json:"digest,omitempty"` // if given, the figures must still have this digest
+	Note       string `json:"note,omitempty"`
+	Incomplete bool   `json:"incomplete,omitempty"` // whether to sign although something is missing
+}
+
+func (cmd SignYear) Records(a *command.Author) ([]command.Unsigned, error) {
+	y, err := FindYear(a.View, cmd.Year)
+	if err != nil {
+		return nil, err
+	}
+	if err := cmp.Or(MaySignYear(a.View, y), a.CheckClock()); err != nil {
+		return nil, err
+	}
+	b := year.SignBody{First: y.First, Until: y.Until, Digest: a.State.YearEnv().Digest(y), Note: text.Line(cmd.Note)}
+	if cmd.Digest != "" && cmd.Digest != b.Digest.String() {
+		return nil, reason.New("year/changed", y.Name())
+	}
+	var kinds []string
+	for _, g := range YearGaps(a.View, y) {
+		if g.Advisory() {
+			continue
+		} else if !cmd.Incomplete {
+			return nil, reason.New("year/incomplete", y.Name(), g.What)
+		}
+		if !slices.Contains(kinds, g.Kind) {
+			kinds = append(kinds, g.Kind)
+		}
+	}
+	b.Lacks = strings.Join(kinds, " ")
+	return command.FieldRecord(year.KindSign, b), nil
+}
+
+// WithdrawYearSignature takes back the user's signature of a financial year that is not final.
+type WithdrawYearSignature struct {
+	Year string `json:"year"`           // such as "2026"
+	Note string `json:"note,omitempty"` // why
+}
+
+func (cmd WithdrawYearSignature) Records(a *command.Author) ([]command.Unsigned, error) {
+	y, err := FindYear(a.View, cmd.Year)
+	if err != nil {
+		return nil, err
+	}
+	return command.FieldRecord(year.KindSign, year.SignBody{First: y.First, Until: y.Until, Note: text.Line(cmd.Note)}),
+		nil
+}
+
+// YearEffects describes the effects that concern financial years.
+var YearEffects = []command.EffectSpec{{
+	Kind: proposal.EffectAccounts, Group: command.MoneyGroup, Title: reason.New("propose/accounts"),
+	Fields: []command.Field{command.Offering(adoptableYears, command.BodyField(command.FormField{
+		Name: "year", Input: command.InputOne, Label: reason.New("form/year"),
+		Empty: reason.New("form/no-audited-year"),
+	}, ",YEAR", readAdoption))},
+}}
+
+func readAdoption(a *command.Author, typed string, _ command.Values, b *year.AdoptBody) error {
+	y, err := FindYear(a.View, typed)
+	if err != nil {
+		return err
+	}
+	*b = year.AdoptBody{First: y.First, Until: y.Until, Digest: a.State.YearEnv().Digest(y)}
+	return CheckYearOver(a.View, y)
+}
+
+func adoptableYears(v *view.View) (choices []command.Choice) {
+	for _, y := range v.State.YearEnv().UpTo(v.Today()) {
+		if MayAdoptYear(v, y) {
+			choices = append(choices, command.Choice{Value: y.Name(), Name: y.Name(), Selected: choices == nil})
+		}
+	}
+	return choices
+}

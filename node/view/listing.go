@@ -1,0 +1,77 @@
+package view
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/record"
+	"coop/crdt/rules/listing"
+	"coop/node/outside"
+)
+
+// A listing that a helper posts for a member without a device names that member in a tag, because released nodes
+// reject any other field. The helper stays its owner, and the member is paid directly instead of through a deal.
+
+const ForPrefix = "for:"
+
+// TagFor returns the tag that says for whom a listing was posted.
+func TagFor(person record.ID) string { return ForPrefix + person.String() }
+
+// ListedFor returns the person for whom a listing was posted, or else its owner and false. One from another co-op
+// is for the outside account.
+func ListedFor(s *coop.State, l *listing.Listing) (person record.ID, ok bool) {
+	if _, isCopy := outside.AddressIn(s, l); isCopy {
+		link, linked := s.Network.Link()
+		return cmp.Or(link.Account, l.Owner), linked
+	}
+	for _, tag := range l.Tags {
+		if typed, found := strings.CutPrefix(tag, ForPrefix); found {
+			if id, err := record.ParseID(typed); err == nil && s.People.Members.Has(id) {
+				return id, true
+			}
+		}
+	}
+	return l.Owner, false
+}
+
+// ListingOver reports whether a listing is closed or has expired. One that was posted for someone also ends with their
+// membership, and when it is taken over. A zero time ignores the expiry, and leaves out those from other co-ops.
+func ListingOver(s *coop.State, l *listing.Listing, now time.Time) bool {
+	if _, isCopy := outside.AddressIn(s, l); isCopy {
+		return now.IsZero() || !outside.IsShown(s, l.ID, now.UnixMilli())
+	}
+	person, ok := ListedFor(s, l)
+	if over := l.Over(now.UnixMilli()); over || !ok {
+		return over
+	}
+	m, _ := s.People.Members.Get(person)
+	return m.Gone() || Replacement(s, l) != record.ID{}
+}
+
+// ManagesListings reports whether an author is a person or, while they have no device, one of their helpers.
+func ManagesListings(s *coop.State, author, person record.ID) bool {
+	m, _ := s.People.Person(author)
+	return m.ID == person || (s.People.WithoutDevice(person) && s.People.ActsFor(m.ID, person))
+}
+
+// Replacement returns the copy that has taken the place of a listing that was posted for someone, or zero.
+//
+// Only that person and their helpers can replace the listing of a current helper. That of a former helper yields to any
+// copy, so that it does not come back when the helper changes again.
+func Replacement(s *coop.State, l *listing.Listing) (id record.ID) {
+	person, ok := ListedFor(s, l)
+	if !ok {
+		return id
+	}
+	for other := range s.Catalog.CopiesOf(l.ID) {
+		c, _ := s.Listings.Get(other)
+		named, _ := ListedFor(s, &c)
+		if party, _ := s.People.Person(named); party.ID == person && other != l.ID &&
+			(ManagesListings(s, c.Owner, person) || !ManagesListings(s, l.Owner, person)) {
+			return other
+		}
+	}
+	return id
+}
