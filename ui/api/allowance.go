@@ -18,8 +18,10 @@ var allowanceCommands = []CommandSpec{
 }
 
 // CostsRoute is the endpoint for buyers' allowances.
-var CostsRoute = query((*Presenter).costs, Route[CostsRequest, CostsResponse]{Path: "costs",
-	Does: "list what buyers' invoices and refunds have cost the co-op, and what is left of their allowances"})
+var CostsRoute = query((*Presenter).costs, Route[CostsRequest, CostsResponse]{
+	Path: "costs",
+	Does: "list what buyers' invoices and refunds have cost the co-op, and what is left of their allowances",
+})
 
 type (
 	// CostsRequest selects costs.

@@ -21,24 +21,40 @@ var billingCommands = []CommandSpec{
 
 // The endpoints for billing clients, and for tax.
 var (
-	InvoiceDraftsRoute = query(listInvoiceDrafts,
-		Route[InvoiceDraftsRequest, InvoiceDraftsResponse]{Path: "billing/drafts",
-			Does: "draft the invoices of all clients"})
-	InvoiceDraftRoute = query(getInvoiceDraft,
-		Route[billing.IssueInvoice, InvoiceDraft]{Path: "billing/draft", Acts: true,
-			Does: "show the invoice that issue-invoice would issue"})
-	CreditDraftRoute = query(getCreditDraft, Route[billing.CreditInvoice, InvoiceDraft]{Path: "billing/credit-draft",
-		Acts: true, Does: "show the credit note that credit-invoice would issue"})
-	ClientInvoiceRoute = query(getClientInvoice, Route[IDRequest, ClientInvoice]{Path: "billing/invoice",
-		Does: "get all that is printed on an invoice that Coop wrote, by its number or ID"})
-	OverdueRoute = query(listOverdue, Route[Nothing, OverdueResponse]{Path: "billing/overdue",
-		Does: "list the issued invoices that are overdue"})
-	BillingSetupRoute = query(getBillingSetup, Route[Nothing, BillingSetup]{Path: "billing/setup",
-		Does: "get the co-op's details for invoices, and its tax"})
-	BillingTermsRoute = query(getBillingTerms, Route[IDRequest, BillingTerms]{Path: "billing/terms",
-		Does: "get a client's fees, prices and tax rate, by their name or ID"})
-	TaxReportRoute = query(getTaxReport, Route[TaxReportRequest, TaxReportResponse]{Path: "tax/report",
-		Does: "get the tax on sales and purchases by rate, for a range of days"})
-	TaxFileRoute = call((*Server).getTaxFile, Route[TaxReportRequest, ReportFileResponse]{Path: "tax/file",
-		Does: "export the tax report as xlsx, with the registers of invoices issued and received"})
+	InvoiceDraftsRoute = query(listInvoiceDrafts, Route[InvoiceDraftsRequest, InvoiceDraftsResponse]{
+		Path: "billing/drafts",
+		Does: "draft the invoices of all clients",
+	})
+	InvoiceDraftRoute = query(getInvoiceDraft, Route[billing.IssueInvoice, InvoiceDraft]{
+		Path: "billing/draft", Acts: true,
+		Does: "show the invoice that issue-invoice would issue",
+	})
+	CreditDraftRoute = query(getCreditDraft, Route[billing.CreditInvoice, InvoiceDraft]{
+		Path: "billing/credit-draft", Acts: true,
+		Does: "show the credit note that credit-invoice would issue",
+	})
+	ClientInvoiceRoute = query(getClientInvoice, Route[IDRequest, ClientInvoice]{
+		Path: "billing/invoice",
+		Does: "get all that is printed on an invoice that Coop wrote, by its number or ID",
+	})
+	OverdueRoute = query(listOverdue, Route[Nothing, OverdueResponse]{
+		Path: "billing/overdue", Guests: true,
+		Does: "list the issued invoices that are overdue",
+	})
+	BillingSetupRoute = query(getBillingSetup, Route[Nothing, BillingSetup]{
+		Path: "billing/setup",
+		Does: "get the co-op's details for invoices, and its tax",
+	})
+	BillingTermsRoute = query(getBillingTerms, Route[IDRequest, BillingTerms]{
+		Path: "billing/terms",
+		Does: "get a client's fees, prices and tax rate, by their name or ID",
+	})
+	TaxReportRoute = query(getTaxReport, Route[TaxReportRequest, TaxReportResponse]{
+		Path: "tax/report",
+		Does: "get the tax on sales and purchases by rate, for a range of days",
+	})
+	TaxFileRoute = call((*Server).getTaxFile, Route[TaxReportRequest, ReportFileResponse]{
+		Path: "tax/file",
+		Does: "export the tax report as xlsx, with the registers of invoices issued and received",
+	})
 )

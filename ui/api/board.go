@@ -15,11 +15,14 @@ import (
 
 // The endpoints for boards and committees.
 var (
-	BoardsRoute = query(listBoards, Route[Nothing, BoardsResponse]{Path: "boards",
-		Does: "list the boards and committees with their members, powers and totals"})
-	BoardDecisionsRoute = query(listBoardDecisions,
-		Route[BoardDecisionsRequest, ProposalsResponse]{Path: "board-decisions",
-			Does: "list the proposals that a board has decided or has to decide, newest first"})
+	BoardsRoute = query(listBoards, Route[Nothing, BoardsResponse]{
+		Path: "boards", Guests: true,
+		Does: "list the boards and committees with their members, powers and totals",
+	})
+	BoardDecisionsRoute = query(listBoardDecisions, Route[BoardDecisionsRequest, ProposalsResponse]{
+		Path: "board-decisions", Guests: true,
+		Does: "list the proposals that a board has decided or has to decide, newest first",
+	})
 )
 
 type (

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"slices"
 	"strconv"
 	"strings"
@@ -163,16 +164,16 @@ func checkEffectNouns(v *view.View, effects []proposal.Effect) error {
 	return nil
 }
 
-// WithLanguageChecks adds to a command the checks that need the translations,
-// which package wish cannot import. See [CheckUnitNouns].
-func WithLanguageChecks(cmd command.Command) command.Command {
+// withLanguageChecks adds to a command the checks that need the translations, which no service can import.
+// See [CheckUnitNouns].
+func withLanguageChecks(_ *Server, _ context.Context, cmd command.Command) (command.Command, error) {
 	if open, ok := cmd.(decide.OpenProposal); ok {
-		return checkedProposal{open}
+		return checkedProposal{open}, nil
 	}
 	if amendment, ok := cmd.(decide.AmendItem); ok {
-		return retitledAmendment{amendment}
+		return retitledAmendment{amendment}, nil
 	}
-	return cmd
+	return cmd, nil
 }
 
 // checkedProposal opens a proposal unless its unit nouns clash with a translation.

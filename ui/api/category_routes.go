@@ -7,12 +7,18 @@ import (
 
 // The routes for categories, entries and corrections.
 var (
-	CategoriesRoute = query(listCategories, Route[Nothing, CategoriesResponse]{Path: "categories",
-		Does: "list the categories of the books"})
-	BookEntriesRoute = query(listBookEntries, Route[BookEntriesRequest, BookEntriesResponse]{Path: "entries",
-		Does: "list the entries between categories and recent corrections, or search all entries"})
-	BookEntryRoute = query(getBookEntry, Route[IDRequest, BookEntryResponse]{Path: "entry",
-		Does: "get an entry of the books with its categories, receipts and corrections"})
+	CategoriesRoute = query(listCategories, Route[Nothing, CategoriesResponse]{
+		Path: "categories",
+		Does: "list the categories of the books",
+	})
+	BookEntriesRoute = query(listBookEntries, Route[BookEntriesRequest, BookEntriesResponse]{
+		Path: "entries", Guests: true, Screen: screenBookEntries,
+		Does: "list the entries between categories and recent corrections, or search all entries",
+	})
+	BookEntryRoute = query(getBookEntry, Route[IDRequest, BookEntryResponse]{
+		Path: "entry", Guests: true, Screen: screenBookEntry,
+		Does: "get an entry of the books with its categories, receipts and corrections",
+	})
 )
 
 // categoryCommands lists the commands for categories, entries and corrections.

@@ -9,5 +9,7 @@ var classCommands = []CommandSpec{
 }
 
 // ClassesRoute is the endpoint for classes of member.
-var ClassesRoute = query(listClasses, Route[Nothing, ClassesResponse]{Path: "classes",
-	Does: "list the classes of member with their terms and members"})
+var ClassesRoute = query(listClasses, Route[Nothing, ClassesResponse]{
+	Path: "classes", Guests: true,
+	Does: "list the classes of member with their terms and members",
+})

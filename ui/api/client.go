@@ -197,7 +197,11 @@ func Fetch[Q any](ctx context.Context, c *Client, r Download[Q], q Q, to io.Writ
 // explainAbort returns the error for a download that the node broke off. The
 // response cannot carry the cause, but the status names the usual ones.
 func (c *Client) explainAbort(ctx context.Context) error {
-	status, err := Call(ctx, c, StatusRoute, StatusRequest{})
+	type health struct {
+		Damage *Localized `json:"damage"`
+		Broken *Localized `json:"broken"`
+	}
+	status, err := Call(ctx, c, Route[Nothing, health]{Path: "status"}, Nothing{})
 	if why := cmp.Or(status.Damage, status.Broken); why != nil {
 		return &Error{Status: words.Failed, Localized: *why}
 	}

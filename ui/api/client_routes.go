@@ -19,12 +19,28 @@ var clientCommands = []CommandSpec{
 
 // The endpoints for clients and their jobs.
 var (
-	ClientsRoute = query(listClients, Route[ClientsRequest, ClientsResponse]{Path: "clients", Does: "list the clients"})
-	ClientRoute  = query(getClient,
-		Route[IDRequest, ClientResponse]{Path: "client", Does: "get a client by its name or ID"})
-	JobsRoute  = query(listJobs, Route[JobsRequest, JobsResponse]{Path: "jobs", Does: "list the jobs for clients"})
-	JobRoute   = query(getJob, Route[IDRequest, JobResponse]{Path: "job", Does: "get a job with its next visits"})
-	VisitRoute = query(getVisit,
-		Route[VisitRequest, VisitResponse]{Path: "visit", Does: "get one visit of a job with its hours"})
-	WeekRoute = query(getWeek, Route[WeekRequest, WeekResponse]{Path: "week", Does: "list a week's visits to clients"})
+	ClientsRoute = query(listClients, Route[ClientsRequest, ClientsResponse]{
+		Path: "clients",
+		Does: "list the clients",
+	})
+	ClientRoute = query(getClient, Route[IDRequest, ClientResponse]{
+		Path: "client",
+		Does: "get a client by its name or ID",
+	})
+	JobsRoute = query(listJobs, Route[JobsRequest, JobsResponse]{
+		Path: "jobs",
+		Does: "list the jobs for clients",
+	})
+	JobRoute = query(getJob, Route[IDRequest, JobResponse]{
+		Path: "job",
+		Does: "get a job with its next visits",
+	})
+	VisitRoute = query(getVisit, Route[VisitRequest, VisitResponse]{
+		Path: "visit",
+		Does: "get one visit of a job with its hours",
+	})
+	WeekRoute = query(getWeek, Route[WeekRequest, WeekResponse]{
+		Path: "week", Guests: true,
+		Does: "list a week's visits to clients",
+	})
 )

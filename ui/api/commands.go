@@ -1,21 +1,27 @@
 package api
 
 import (
+	"context"
+	"net/http"
 	"reflect"
 	"slices"
 
+	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node"
 	"coop/node/command"
 	"coop/node/service/computer"
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/node/service/payments"
 	"coop/node/service/people"
+	"coop/ui/words"
 )
 
 // Commands lists the commands, each with its name in the path and its summary in the API reference.
 var Commands = slices.Concat(
-	coreCommands, sealedCommands,
+	paymentCommands, proposalCommands, listingCommands, memberCommands, deviceCommands,
+	sealedCommands,
 	dealCommands, orderCommands, supplierCommands, correctionCommands, invoiceCommands, shelfCommands, shiftCommands,
 	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
 	tellerCommands, wageCommands,
@@ -24,7 +30,7 @@ var Commands = slices.Concat(
 	helperCommands, menuCommands, hostingCommands, roomCommands, classCommands, slipCommands,
 )
 
-var coreCommands = []CommandSpec{
+var paymentCommands = []CommandSpec{
 	declareCommand[payments.Pay]("pay", "pay a person or the treasury"),
 	declareCommand[payments.Request]("request", "request a payment"),
 	declareCommand[payments.Accept]("accept", "accept a payment, or pay a request"),
@@ -34,13 +40,18 @@ var coreCommands = []CommandSpec{
 	declareCommand[payments.AcceptAlways]("accept-always", "accept payments up to an amount automatically"),
 	declareCommand[payments.AcceptByHand]("accept-by-hand", "turn off auto-accept"),
 	declareCommand[payments.PayInstalment]("pay-instalment", "pay the next instalment of an approved expense"),
+}
 
-	declareCommand[decide.OpenProposal]("open-proposal", "open a proposal"),
+var proposalCommands = []CommandSpec{
+	declareCommand[decide.OpenProposal]("open-proposal", "open a proposal").
+		PreparedBy(withLanguageChecks),
 	declareCommand[decide.WithdrawProposal]("withdraw-proposal", "withdraw the user's own proposal"),
 	declareCommand[decide.CloseProposal]("close-proposal", "close a proposal whose voting period is over, as a teller"),
 	declareCommand[decide.DraftProposal]("draft-proposal", "create a draft that everyone can edit"),
 	declareCommand[decide.EditText]("edit-text", "edit a draft or the text of a proposal"),
+}
 
+var listingCommands = []CommandSpec{
 	declareCommand[market.AddListing]("add-listing", "post an offer or a need"),
 	declareCommand[market.EditListing]("edit-listing", "edit the user's own listing"),
 	declareCommand[market.CloseListing]("close-listing", "close the user's own listing"),
@@ -54,11 +65,16 @@ var coreCommands = []CommandSpec{
 	declareCommand[market.Erase]("erase", "permanently erase the user's own listing or comment from all computers"),
 	declareCommand[market.Hide]("hide", "hide a listing or a comment for everyone, as a moderator"),
 	declareCommand[market.Show]("show", "show a hidden listing or comment again, as a moderator"),
+}
 
+var memberCommands = []CommandSpec{
 	declareCommand[people.Admit]("admit", "approve or forward a join request"),
 	declareCommand[people.Rename]("rename", "change the user's name"),
 	declareCommand[people.Leave]("leave", "leave the co-op"),
 	declareCommand[people.TakeBackInvite]("take-back-invite", "revoke an invitation"),
+}
+
+var deviceCommands = []CommandSpec{
 	declareCommand[computer.RevokeDevice]("revoke-device", "revoke one of the user's computers"),
 	declareCommand[computer.NameSpare]("name-spare",
 		"register a spare recovery phrase in case the current one is stolen"),
@@ -70,6 +86,34 @@ type CommandSpec struct {
 	Name, Does string
 	Type       reflect.Type
 	read       func([]byte) (command.Command, error)
+	prepare    func(*Server, context.Context, command.Command) (command.Command, error) // may be nil
+}
+
+// PreparedBy returns c with a step that completes or checks the decoded command before the node gets it. That is for
+// what the command cannot do itself, such as reading another data folder or a translation.
+func (c CommandSpec) PreparedBy(
+	prepare func(*Server, context.Context, command.Command) (command.Command, error),
+) CommandSpec {
+	c.prepare = prepare
+	return c
+}
+
+// A Catalog has what a server needs to know of all areas, apart from their routes.
+type Catalog struct {
+	Commands []CommandSpec
+
+	// DoubtsBefore returns the doubts about a command that only the state before it shows.
+	DoubtsBefore func(*Server, context.Context, command.Command) []*reason.Reason
+
+	// Warn completes the result of a command that succeeded.
+	Warn func(pr *Presenter, cmd command.Command, doubts []*reason.Reason, out *CommandResult)
+}
+
+var catalog = &Catalog{Commands: Commands, DoubtsBefore: (*Server).doubtsBefore, Warn: warn}
+
+// New returns the handler for a node's whole API. See [Catalog.Handler].
+func New(n *node.Node, language *words.Language, process Process) http.Handler {
+	return catalog.Handler(n, language, process)
 }
 
 type (
@@ -94,24 +138,28 @@ type (
 	}
 )
 
-func declareCommand[W command.Command](name, does string) CommandSpec {
-	return CommandSpec{Name: name, Does: does, Type: reflect.TypeFor[W](),
-		read: func(b []byte) (command.Command, error) {
-			var cmd W
-			err := decodeStrict(b, &cmd)
-			return WithLanguageChecks(cmd), err
-		}}
+// commandNames has the name of each declared type of command, for clients.
+var commandNames = map[reflect.Type]string{}
+
+// declareCommand declares the endpoint of the command C. It is called only to initialize package variables.
+func declareCommand[C command.Command](name, does string) CommandSpec {
+	commandNames[reflect.TypeFor[C]()] = name
+	read := func(b []byte) (command.Command, error) {
+		var cmd C
+		err := decodeStrict(b, &cmd)
+		return cmd, err
+	}
+	return CommandSpec{Name: name, Does: does, Type: reflect.TypeFor[C](), read: read}
 }
 
-// pathOf returns the path to which a command is posted. It panics if the command is not in [Commands].
+// pathOf returns the path to which a command is posted. It panics if the command has no endpoint.
 func pathOf(cmd command.Command) string {
-	if vote, ok := cmd.(decide.Vote); ok {
-		cmd = vote.Ballot()
+	if short, ok := cmd.(interface{ SentAs() command.Command }); ok {
+		cmd = short.SentAs()
 	}
-	for _, row := range Commands {
-		if row.Type == reflect.TypeOf(cmd) {
-			return Base + "do/" + row.Name
-		}
+	name, declared := commandNames[reflect.TypeOf(cmd)]
+	if !declared {
+		panic("api: the command has no endpoint: " + reflect.TypeOf(cmd).String())
 	}
-	panic("api: a wish is not in the table: " + reflect.TypeOf(cmd).String())
+	return Base + "do/" + name
 }

@@ -26,26 +26,44 @@ var dealCommands = []CommandSpec{
 
 // The endpoints for deals, other than commands.
 var (
-	DealsRoute = query(listDeals, Route[DealsRequest, DealsResponse]{Path: "deals",
-		Does: "list the deals of a person or a listing, newest first"})
-	DealRoute = query(getDeal, Route[IDRequest, Deal]{Path: "deal",
-		Does: "get one deal with its history and reviews"})
+	DealsRoute = query(listDeals, Route[DealsRequest, DealsResponse]{
+		Path: "deals", Guests: true, Screen: screenDeals,
+		Does: "list the deals of a person or a listing, newest first",
+	})
+	DealRoute = query(getDeal, Route[IDRequest, Deal]{
+		Path: "deal", Guests: true, Screen: screenDeal,
+		Does: "get one deal with its history and reviews",
+	})
 
-	StockRoute = query(getStock, Route[IDRequest, Stock]{Path: "stock",
-		Does: "get the stock and the queue length of a listing"})
-	CalendarRoute = query(listCalendar, Route[CalendarRequest, CalendarResponse]{Path: "calendar",
-		Does: "list the bookings of a listing or of the user"})
-	ReviewsRoute = query(listReviews, Route[WhoRequest, ReviewsResponse]{Path: "reviews",
-		Does: "list the latest reviews of a person"})
-	MatchesRoute = query(getMatches, Route[MatchesRequest, MatchesResponse]{Path: "matches",
-		Does: "pair the user's needs with other people's offers, and the reverse"})
+	StockRoute = query(getStock, Route[IDRequest, Stock]{
+		Path: "stock", Guests: true,
+		Does: "get the stock and the queue length of a listing",
+	})
+	CalendarRoute = query(listCalendar, Route[CalendarRequest, CalendarResponse]{
+		Path: "calendar", Guests: true, Screen: screenCalendar,
+		Does: "list the bookings of a listing or of the user",
+	})
+	ReviewsRoute = query(listReviews, Route[WhoRequest, ReviewsResponse]{
+		Path: "reviews", Guests: true,
+		Does: "list the latest reviews of a person",
+	})
+	MatchesRoute = query(getMatches, Route[MatchesRequest, MatchesResponse]{
+		Path: "matches", Guests: true,
+		Does: "pair the user's needs with other people's offers, and the reverse",
+	})
 
-	SearchesRoute = query(listSearches, Route[Nothing, SearchesResponse]{Path: "searches",
-		Does: "list the saved searches on this computer"})
-	SaveSearchRoute = call((*Server).saveSearch, Route[SavedSearch, Nothing]{Path: "save-search", Acts: true,
-		Does: "be notified on this computer of new listings that match a search"})
-	DeleteSearchRoute = call((*Server).deleteSearch, Route[SavedSearch, Nothing]{Path: "delete-search", Acts: true,
-		Does: "delete a saved search"})
+	SearchesRoute = query(listSearches, Route[Nothing, SearchesResponse]{
+		Path: "searches", Guests: true,
+		Does: "list the saved searches on this computer",
+	})
+	SaveSearchRoute = call((*Server).saveSearch, Route[SavedSearch, Nothing]{
+		Path: "save-search", Acts: true,
+		Does: "be notified on this computer of new listings that match a search",
+	})
+	DeleteSearchRoute = call((*Server).deleteSearch, Route[SavedSearch, Nothing]{
+		Path: "delete-search", Acts: true,
+		Does: "delete a saved search",
+	})
 )
 
 func (s *Server) saveSearch(ctx context.Context, q SavedSearch) (Nothing, error) {

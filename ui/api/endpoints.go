@@ -14,6 +14,9 @@ var (
 	processEndpoints []func(*Server) handlerEntry // those that also work without a node
 )
 
+// bodyLimits has the [Route.MaxBytes] of the routes that set it, by their whole paths.
+var bodyLimits = map[string]int64{}
+
 // query declares a route that only reads a [Presenter].
 func query[Q, A any](read func(*Presenter, Q) (A, error), r Route[Q, A]) Route[Q, A] {
 	r.read = read
@@ -25,6 +28,9 @@ func query[Q, A any](read func(*Presenter, Q) (A, error), r Route[Q, A]) Route[Q
 
 // call declares a route that needs more than a [Presenter].
 func call[Q, A any](f func(*Server, context.Context, Q) (A, error), r Route[Q, A]) Route[Q, A] {
+	if r.MaxBytes > 0 {
+		bodyLimits[Base+r.Path] = r.MaxBytes
+	}
 	nodeEndpoints = append(nodeEndpoints, bindCall(f, r))
 	return r
 }

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -12,13 +13,9 @@ import (
 
 // TestEndpointsAreDistinct checks that no endpoint hides another.
 func TestEndpointsAreDistinct(t *testing.T) {
-	all := new(Server).routes()
-	for _, w := range Commands {
-		all = append(all, handlerEntry{method: http.MethodPost, path: "do/" + w.Name})
-	}
 	seen := map[string]bool{}
-	for _, r := range all {
-		name := r.method + " " + r.path
+	for _, r := range Reference() {
+		name := fmt.Sprint(r.Path, " POST=", r.Acts)
 		if seen[name] {
 			t.Errorf("%s is declared twice", name)
 		}

@@ -16,10 +16,14 @@ import (
 
 // The routes for syncing from home.
 var (
-	FromHomeRoute = query(getFromHome, Route[Nothing, FromHomeResponse]{Path: "from-home", Outside: true,
-		Does: "get how syncing from home is going"})
-	SetFromHomeRoute = call((*Server).setFromHome, Route[SetFromHomeRequest, Nothing]{Path: "set-from-home", Acts: true,
-		Outside: true, Guarded: true, Does: "turn syncing from home on or off, now and for later starts"})
+	FromHomeRoute = query(getFromHome, Route[Nothing, FromHomeResponse]{
+		Path: "from-home", Outside: true, Guests: true,
+		Does: "get how syncing from home is going",
+	})
+	SetFromHomeRoute = call((*Server).setFromHome, Route[SetFromHomeRequest, Nothing]{
+		Path: "set-from-home", Acts: true, Outside: true, Guarded: true,
+		Does: "turn syncing from home on or off, now and for later starts",
+	})
 )
 
 type (

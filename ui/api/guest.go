@@ -24,109 +24,171 @@ import (
 // accounts. No endpoint returns it.
 const MembersOnly = "guest/members-only"
 
-// screen removes from an answer what a limited view may not show, and fails if that is all of it. It knows the answers
-// that the pages for guests and the discreet pages ask for. The other pages are closed as a whole.
-func (pr *Presenter) screen(answer any) error {
-	shown := true
-	switch a := answer.(type) {
-	case *AccountsResponse: // names are resolved with it, so the rows stay
-		if !pr.SeesAll() {
-			a.Totals = nil
-		}
-		for i, b := range a.Balances {
-			if !pr.SeesBalance(b.Who.ID) {
-				a.Balances[i] = Balance{Who: b.Who, Standing: b.Standing, Unit: b.Unit}
-			}
-		}
-	case *StatementResponse:
-		shown = pr.SeesTrade(a.Who.ID)
-		for i := range a.Movements { // the rows stay, so that they add up
-			if m := &a.Movements[i]; pr.revealsBalance(m.ID) {
-				m.Other, m.Note = pr.someone(), ""
-			}
-		}
-	case *Payment:
-		shown = pr.seesPayment(*a)
-	case *PaymentsResponse:
-		a.Payments = keep(a.Payments, pr.seesPayment)
-	case *HelpersResponse:
-		shown = pr.Sees(a.Who.ID)
-		pr.hideSpending(slices.Concat(a.Helpers, a.Accounts))
-	case *Deal:
-		shown = market.SeesDeal(pr.View, a.ID)
-	case *DealsResponse:
-		a.Deals = keep(a.Deals, func(d Deal) bool { return market.SeesDeal(pr.View, d.ID) })
-	case *CalendarResponse: // everyone needs to know when an item is taken
-		for i, d := range a.Bookings {
-			if !market.SeesDeal(pr.View, d.ID) {
-				d.Amount = "0"
-				d.Estimate = "0"
-				d.Reserved = "0"
-				d.Levy = ""
-				if pr.Discretion() != "" {
-					someone := pr.someone()
-					d.Provider = someone
-					d.Recipient = someone
-					d.Requester = someone
-					d.Steps = nil
-				}
-				a.Bookings[i] = d
-			}
-		}
-	case *ReportResponse:
-		for _, list := range []*DebtList{&a.Debtors, &a.Creditors, &a.AfterDues} {
-			list.Lines = keep(list.Lines, func(l DebtLine) bool { return pr.SeesBalance(l.Who.ID) })
-		}
-	case *UnpaidResponse:
-		a.Unpaid, a.Dues = keep(a.Unpaid, pr.seesUnpaid), keep(a.Dues, pr.seesUnpaid)
-	case *PeriodResponse:
-		a.Accounts = keep(a.Accounts, func(x PeriodAccount) bool { return a.MaySign || pr.SeesBalance(x.Who.ID) })
-	case *ReportEntriesResponse:
-		shown = pr.SeesTrade(ownerOfFigure(a.Figure.ReportFigure))
-		a.Figure.Lines = keep(a.Figure.Lines, func(f ReportFigure) bool { return pr.SeesBalance(ownerOfFigure(f)) })
-		a.Entries = keep(a.Entries, pr.seesReportEntry)
-	case *UnusualResponse:
-		a.Entries = keep(a.Entries, pr.seesReportEntry)
-	case *Draft:
-		shown = pr.seesText(a.ID)
-	case *ShelfBooking:
-		shown = pr.Sees(a.By.ID)
-	case *ExpenseClaim:
-		shown = pr.seesClaim(*a)
-		if !pr.SeesAll() {
-			a.Spendable = ""
-		}
-	case *ExpensesResponse:
-		a.Expenses = keep(a.Expenses, pr.seesClaim)
-	case *Bill:
-		shown = pr.seesBill(*a)
-	case *BillsResponse:
-		a.Bills = keep(a.Bills, pr.seesBill)
-	case *JournalEntry:
-		shown = pr.seesJournalEntry(*a)
-	case *JournalEntriesResponse:
-		a.Entries = keep(a.Entries, pr.seesJournalEntry)
-	case *BookEntryResponse:
-		shown = (pr.SeesAll() && pr.seesEntryID(a.ID)) || (!pr.SeesAll() && pr.seesBookEntry(*a))
-	case *BookEntriesResponse:
-		a.Entries = keep(a.Entries, func(e BookEntry) bool { return pr.seesEntryID(e.ID) })
-	case *Attachment:
-		shown = pr.seesAttachment(a.ID)
-	case *AttachmentsResponse:
-		a.Attachments = keep(a.Attachments, func(x Attachment) bool { return pr.seesAttachment(x.ID) })
-	case *ErasureResponse:
-		shown = !a.Attachment || pr.seesAttachment(a.ID)
-	case *RecordResponse:
-		shown = pr.seesRecord(a.ID)
-	case *Trouble:
-		shown = pr.seesTrouble(*a)
-	case *TroublesResponse:
-		a.Troubles = keep(a.Troubles, pr.seesTrouble)
+// screenAccounts keeps the rows, because names are resolved with them.
+func screenAccounts(pr *Presenter, a *AccountsResponse) bool {
+	if !pr.SeesAll() {
+		a.Totals = nil
 	}
-	if !shown {
-		return reason.New(MembersOnly)
+	for i, b := range a.Balances {
+		if !pr.SeesBalance(b.Who.ID) {
+			a.Balances[i] = Balance{Who: b.Who, Standing: b.Standing, Unit: b.Unit}
+		}
 	}
-	return nil
+	return true
+}
+
+func screenStatement(pr *Presenter, a *StatementResponse) bool {
+	for i := range a.Movements { // the rows stay, so that they add up
+		if m := &a.Movements[i]; pr.revealsBalance(m.ID) {
+			m.Other, m.Note = pr.someone(), ""
+		}
+	}
+	return pr.SeesTrade(a.Who.ID)
+}
+
+func screenPayment(pr *Presenter, a *Payment) bool {
+	return pr.seesPayment(*a)
+}
+
+func screenPayments(pr *Presenter, a *PaymentsResponse) bool {
+	a.Payments = keep(a.Payments, pr.seesPayment)
+	return true
+}
+
+func screenHelpers(pr *Presenter, a *HelpersResponse) bool {
+	pr.hideSpending(slices.Concat(a.Helpers, a.Accounts))
+	return pr.Sees(a.Who.ID)
+}
+
+func screenDeal(pr *Presenter, a *Deal) bool {
+	return market.SeesDeal(pr.View, a.ID)
+}
+
+func screenDeals(pr *Presenter, a *DealsResponse) bool {
+	a.Deals = keep(a.Deals, func(d Deal) bool { return market.SeesDeal(pr.View, d.ID) })
+	return true
+}
+
+// screenCalendar keeps the bookings, because everyone needs to know when an item is taken.
+func screenCalendar(pr *Presenter, a *CalendarResponse) bool {
+	for i, d := range a.Bookings {
+		if !market.SeesDeal(pr.View, d.ID) {
+			d.Amount = "0"
+			d.Estimate = "0"
+			d.Reserved = "0"
+			d.Levy = ""
+			if pr.Discretion() != "" {
+				someone := pr.someone()
+				d.Provider = someone
+				d.Recipient = someone
+				d.Requester = someone
+				d.Steps = nil
+			}
+			a.Bookings[i] = d
+		}
+	}
+	return true
+}
+
+func screenReport(pr *Presenter, a *ReportResponse) bool {
+	for _, list := range []*DebtList{&a.Debtors, &a.Creditors, &a.AfterDues} {
+		list.Lines = keep(list.Lines, func(l DebtLine) bool { return pr.SeesBalance(l.Who.ID) })
+	}
+	return true
+}
+
+func screenUnpaid(pr *Presenter, a *UnpaidResponse) bool {
+	a.Unpaid, a.Dues = keep(a.Unpaid, pr.seesUnpaid), keep(a.Dues, pr.seesUnpaid)
+	return true
+}
+
+func screenPeriod(pr *Presenter, a *PeriodResponse) bool {
+	a.Accounts = keep(a.Accounts, func(x PeriodAccount) bool { return a.MaySign || pr.SeesBalance(x.Who.ID) })
+	return true
+}
+
+func screenReportEntries(pr *Presenter, a *ReportEntriesResponse) bool {
+	a.Figure.Lines = keep(a.Figure.Lines, func(f ReportFigure) bool { return pr.SeesBalance(ownerOfFigure(f)) })
+	a.Entries = keep(a.Entries, pr.seesReportEntry)
+	return pr.SeesTrade(ownerOfFigure(a.Figure.ReportFigure))
+}
+
+func screenUnusual(pr *Presenter, a *UnusualResponse) bool {
+	a.Entries = keep(a.Entries, pr.seesReportEntry)
+	return true
+}
+
+func screenDraft(pr *Presenter, a *Draft) bool {
+	return pr.seesText(a.ID)
+}
+
+func screenShelfBooking(pr *Presenter, a *ShelfBooking) bool {
+	return pr.Sees(a.By.ID)
+}
+
+func screenExpenseClaim(pr *Presenter, a *ExpenseClaim) bool {
+	if !pr.SeesAll() {
+		a.Spendable = ""
+	}
+	return pr.seesClaim(*a)
+}
+
+func screenExpenses(pr *Presenter, a *ExpensesResponse) bool {
+	a.Expenses = keep(a.Expenses, pr.seesClaim)
+	return true
+}
+
+func screenBill(pr *Presenter, a *Bill) bool {
+	return pr.seesBill(*a)
+}
+
+func screenBills(pr *Presenter, a *BillsResponse) bool {
+	a.Bills = keep(a.Bills, pr.seesBill)
+	return true
+}
+
+func screenJournalEntry(pr *Presenter, a *JournalEntry) bool {
+	return pr.seesJournalEntry(*a)
+}
+
+func screenJournalEntries(pr *Presenter, a *JournalEntriesResponse) bool {
+	a.Entries = keep(a.Entries, pr.seesJournalEntry)
+	return true
+}
+
+func screenBookEntry(pr *Presenter, a *BookEntryResponse) bool {
+	return (pr.SeesAll() && pr.seesEntryID(a.ID)) || (!pr.SeesAll() && pr.seesBookEntry(*a))
+}
+
+func screenBookEntries(pr *Presenter, a *BookEntriesResponse) bool {
+	a.Entries = keep(a.Entries, func(e BookEntry) bool { return pr.seesEntryID(e.ID) })
+	return true
+}
+
+func screenAttachment(pr *Presenter, a *Attachment) bool {
+	return pr.seesAttachment(a.ID)
+}
+
+func screenAttachments(pr *Presenter, a *AttachmentsResponse) bool {
+	a.Attachments = keep(a.Attachments, func(x Attachment) bool { return pr.seesAttachment(x.ID) })
+	return true
+}
+
+func screenErasure(pr *Presenter, a *ErasureResponse) bool {
+	return !a.Attachment || pr.seesAttachment(a.ID)
+}
+
+func screenRecord(pr *Presenter, a *RecordResponse) bool {
+	return pr.seesRecord(a.ID)
+}
+
+func screenTrouble(pr *Presenter, a *Trouble) bool {
+	return pr.seesTrouble(*a)
+}
+
+func screenTroubles(pr *Presenter, a *TroublesResponse) bool {
+	a.Troubles = keep(a.Troubles, pr.seesTrouble)
+	return true
 }
 
 // hideSpending clears what is left of the helpers' totals for accounts whose trades the bylaws hide.

@@ -15,9 +15,12 @@ var helperCommands = []CommandSpec{
 
 // The endpoints for acting for someone else.
 var (
-	HelpersRoute = query(listHelpers, Route[WhoRequest, HelpersResponse]{Path: "helpers",
-		Does: "list who may act for a person, by default the user, and for whom that person may act"})
-	InviteHouseholdRoute = call((*Server).inviteHousehold,
-		Route[people.Powers, InviteResponse]{Path: "invite-household",
-			Acts: true, Guarded: true, Does: "create an invitation for someone who will share the user's account"})
+	HelpersRoute = query(listHelpers, Route[WhoRequest, HelpersResponse]{
+		Path: "helpers", Guests: true, Screen: screenHelpers,
+		Does: "list who may act for a person, by default the user, and for whom that person may act",
+	})
+	InviteHouseholdRoute = call((*Server).inviteHousehold, Route[people.Powers, InviteResponse]{
+		Path: "invite-household", Acts: true, Guarded: true,
+		Does: "create an invitation for someone who will share the user's account",
+	})
 )

@@ -10,9 +10,13 @@ var hostingCommands = []CommandSpec{
 
 // The endpoints for the always-on node.
 var (
-	HostRoute = query(getHost, Route[Nothing, HostResponse]{Path: "host", Does: "describe the always-on node"})
+	HostRoute = query(getHost, Route[Nothing, HostResponse]{
+		Path: "host", Guests: true,
+		Does: "describe the always-on node",
+	})
 
-	ConnectHostRoute = call((*Server).connectHost,
-		Route[ConnectHostRequest, ConnectHostResponse]{Path: "connect-host", Acts: true,
-			Does: "connect to a computer that is to become the always-on node"})
+	ConnectHostRoute = call((*Server).connectHost, Route[ConnectHostRequest, ConnectHostResponse]{
+		Path: "connect-host", Acts: true,
+		Does: "connect to a computer that is to become the always-on node",
+	})
 )

@@ -12,12 +12,20 @@ var hoursCommands = []CommandSpec{
 
 // The endpoints for hours worked.
 var (
-	HoursRoute = query(listHours, Route[HoursRequest, HoursResponse]{Path: "hours",
-		Does: "list entries of hours worked, the one added last first"})
-	HoursEntryRoute = query(getHoursEntry, Route[IDRequest, HoursEntryResponse]{Path: "hours-entry",
-		Does: "get an entry of hours worked with its history"})
-	HoursMonthRoute = query(sumMonth, Route[HoursMonthRequest, HoursMonthResponse]{Path: "hours-month",
-		Does: "total a month's hours by worker and by client"})
-	HoursTotalsRoute = query(totalHours, Route[HoursTotalsRequest, HoursTotalsResponse]{Path: "hours-totals",
-		Does: "total each member's hours worked"})
+	HoursRoute = query(listHours, Route[HoursRequest, HoursResponse]{
+		Path: "hours", Guests: true,
+		Does: "list entries of hours worked, the one added last first",
+	})
+	HoursEntryRoute = query(getHoursEntry, Route[IDRequest, HoursEntryResponse]{
+		Path: "hours-entry", Guests: true,
+		Does: "get an entry of hours worked with its history",
+	})
+	HoursMonthRoute = query(sumMonth, Route[HoursMonthRequest, HoursMonthResponse]{
+		Path: "hours-month",
+		Does: "total a month's hours by worker and by client",
+	})
+	HoursTotalsRoute = query(totalHours, Route[HoursTotalsRequest, HoursTotalsResponse]{
+		Path: "hours-totals", Guests: true,
+		Does: "total each member's hours worked",
+	})
 )

@@ -15,8 +15,12 @@ var joiningCommands = []CommandSpec{
 
 // The endpoints for agreements, admission and profiles, other than commands.
 var (
-	JoiningRoute = query(getJoining, Route[Nothing, JoiningResponse]{Path: "joining",
-		Does: "get the membership agreement, the questions for joining and the admission rule"})
-	ProfilesRoute = query(listProfiles, Route[ProfilesRequest, ProfilesResponse]{Path: "profiles",
-		Does: "list or search the profiles"})
+	JoiningRoute = query(getJoining, Route[Nothing, JoiningResponse]{
+		Path: "joining", Guests: true,
+		Does: "get the membership agreement, the questions for joining and the admission rule",
+	})
+	ProfilesRoute = query(listProfiles, Route[ProfilesRequest, ProfilesResponse]{
+		Path: "profiles", Guests: true,
+		Does: "list or search the profiles",
+	})
 )

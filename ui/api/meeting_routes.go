@@ -19,20 +19,33 @@ var meetingCommands = []CommandSpec{
 
 // The endpoints for meetings and outcomes, other than commands.
 var (
-	MeetingsRoute = query(listMeetings, Route[MeetingsRequest, MeetingsResponse]{Path: "meetings",
-		Does: "list meetings, latest first"})
-	MeetingRoute = query(getMeeting, Route[IDRequest, Meeting]{Path: "meeting",
-		Does: "get one meeting with its agenda, attendance and polls"})
-	MeetingMinutesRoute = query(getMeetingMinutes, Route[IDRequest, MeetingMinutes]{Path: "meeting-minutes",
-		Does: "get the minutes of a meeting, with the hash of their evidence"})
-	MeetingEvidenceRoute = query(getMeetingEvidence,
-		Route[MeetingEvidenceRequest, EvidenceResponse]{Path: "meeting-evidence",
-			Guarded: true, Does: "export the evidence whose hash the minutes of a meeting state"})
-	ICalRoute = query(getICal, Route[Nothing, ICalResponse]{Path: "ical",
-		Does: "export meetings and deadlines in iCalendar format"})
+	MeetingsRoute = query(listMeetings, Route[MeetingsRequest, MeetingsResponse]{
+		Path: "meetings", Guests: true,
+		Does: "list meetings, latest first",
+	})
+	MeetingRoute = query(getMeeting, Route[IDRequest, Meeting]{
+		Path: "meeting", Guests: true,
+		Does: "get one meeting with its agenda, attendance and polls",
+	})
+	MeetingMinutesRoute = query(getMeetingMinutes, Route[IDRequest, MeetingMinutes]{
+		Path: "meeting-minutes", Guests: true,
+		Does: "get the minutes of a meeting, with the hash of their evidence",
+	})
+	MeetingEvidenceRoute = query(getMeetingEvidence, Route[MeetingEvidenceRequest, EvidenceResponse]{
+		Path: "meeting-evidence", Guarded: true, Guests: true,
+		Does: "export the evidence whose hash the minutes of a meeting state",
+	})
+	ICalRoute = query(getICal, Route[Nothing, ICalResponse]{
+		Path: "ical", Guests: true,
+		Does: "export meetings and deadlines in iCalendar format",
+	})
 
-	OutcomesRoute = query(listOutcomes, Route[OutcomesRequest, OutcomesResponse]{Path: "outcomes",
-		Does: "list the decisions that have an assignee or a report, unfinished first"})
-	OutcomeRoute = query(getOutcome, Route[IDRequest, Outcome]{Path: "outcome",
-		Does: "get the owner, progress and reports of a decision"})
+	OutcomesRoute = query(listOutcomes, Route[OutcomesRequest, OutcomesResponse]{
+		Path: "outcomes", Guests: true,
+		Does: "list the decisions that have an assignee or a report, unfinished first",
+	})
+	OutcomeRoute = query(getOutcome, Route[IDRequest, Outcome]{
+		Path: "outcome", Guests: true,
+		Does: "get the owner, progress and reports of a decision",
+	})
 )

@@ -6,7 +6,8 @@ import "coop/node/service/decide"
 var roomCommands = []CommandSpec{
 	declareCommand[decide.MoveMeeting]("move-meeting", "change the time, place, title or agenda of a meeting"),
 	declareCommand[decide.ConcludeItem]("conclude-item", "end a meeting's vote in the app, as its chair or secretary"),
-	declareCommand[decide.AmendItem]("amend-item", "record a meeting's amendment to a motion"),
+	declareCommand[decide.AmendItem]("amend-item", "record a meeting's amendment to a motion").
+		PreparedBy(withLanguageChecks),
 	declareCommand[decide.PostponeItem]("postpone-item", "take a proposal off an agenda, or to another meeting"),
 	declareCommand[decide.ReorderItem]("reorder-item", "move a proposal within its meeting's agenda"),
 	declareCommand[decide.NominateCandidate]("nominate-candidate", "add or withdraw a candidate at a meeting"),
@@ -18,5 +19,7 @@ var roomCommands = []CommandSpec{
 }
 
 // MeetingNoticeRoute is the endpoint for the notice of a meeting.
-var MeetingNoticeRoute = query(getMeetingNotice, Route[IDRequest, MeetingNotice]{Path: "meeting-notice",
-	Does: "get the notice of a meeting, to print or to send"})
+var MeetingNoticeRoute = query(getMeetingNotice, Route[IDRequest, MeetingNotice]{
+	Path: "meeting-notice", Guests: true,
+	Does: "get the notice of a meeting, to print or to send",
+})

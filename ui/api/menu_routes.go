@@ -9,8 +9,12 @@ var menuCommands = []CommandSpec{
 
 // The endpoints for the menus and Home.
 var (
-	PartsRoute = query(listParts, Route[Nothing, PartsResponse]{Path: "parts",
-		Does: "list the parts of Coop, and say which of them the co-op uses"})
-	UpcomingRoute = query(listUpcoming, Route[Nothing, UpcomingResponse]{Path: "upcoming",
-		Does: "list the user's next deadlines, pickups, shifts, bookings and meetings"})
+	PartsRoute = query(listParts, Route[Nothing, PartsResponse]{
+		Path: "parts", Guests: true,
+		Does: "list the parts of Coop, and say which of them the co-op uses",
+	})
+	UpcomingRoute = query(listUpcoming, Route[Nothing, UpcomingResponse]{
+		Path: "upcoming", Guests: true,
+		Does: "list the user's next deadlines, pickups, shifts, bookings and meetings",
+	})
 )

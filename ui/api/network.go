@@ -22,23 +22,28 @@ import (
 
 // networkCommands lists the commands for networks of co-ops. The command "pay" takes an address as its payee.
 var networkCommands = []CommandSpec{
-	declareCommand[networks.ProposeNetwork]("propose-network", "propose joining a network, or other terms with it"),
+	declareCommand[networks.ProposeNetwork]("propose-network", "propose joining a network, or other terms with it").
+		PreparedBy((*Server).consultNetwork),
 	declareCommand[sales.ImportSale]("import-sale", "record another co-op's order file as one sale"),
 	declareCommand[networks.AskNetwork]("ask-network", "ask about a listing from another co-op"),
 	declareCommand[networks.PassOnQuestion]("pass-on-question", "pass a question on to another co-op, as a delegate"),
 	declareCommand[networks.FinishNetworkPayment]("finish-network-payment",
-		"state by hand that a payment between co-ops has arrived, or return it"),
+		"state by hand that a payment between co-ops has arrived, or return it").
+		PreparedBy((*Server).consultNetwork),
 	declareCommand[networks.AnswerNetworkRequest]("answer-network-request",
 		"approve or decline money from the network for a delegate"),
 }
 
 // The endpoints for networks of co-ops, other than commands.
 var (
-	NetworkRoute = query(getNetwork, Route[WhoRequest, NetworkResponse]{Path: "network",
-		Does: "describe the co-op's network, with the address of the user or of another account"})
-	SyncNetworkRoute = call((*Server).syncNetwork,
-		Route[Nothing, Nothing]{Path: "sync-network", Acts: true, Guarded: true,
-			Does: "carry payments, listings and questions between the co-op and its network, as a delegate"})
+	NetworkRoute = query(getNetwork, Route[WhoRequest, NetworkResponse]{
+		Path: "network", Guests: true,
+		Does: "describe the co-op's network, with the address of the user or of another account",
+	})
+	SyncNetworkRoute = call((*Server).syncNetwork, Route[Nothing, Nothing]{
+		Path: "sync-network", Acts: true, Guarded: true,
+		Does: "carry payments, listings and questions between the co-op and its network, as a delegate",
+	})
 )
 
 type (

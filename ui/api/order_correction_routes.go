@@ -18,11 +18,16 @@ var correctionCommands = []CommandSpec{
 
 // The endpoints for corrections to orders, other than commands.
 var (
-	DebtsRoute = query(listDebts, Route[DebtsRequest, DebtsResponse]{Path: "order-debts",
-		Does: "list the amounts that members are asked to accept beyond their baskets' maximums"})
-	SettlementRoute = query(getSettlement, Route[IDRequest, SettlementResponse]{Path: "order-settlement",
-		Does: "get an order's invoiced total and, once it is settled, each member's payments and later adjustments"})
+	DebtsRoute = query(listDebts, Route[DebtsRequest, DebtsResponse]{
+		Path: "order-debts", Guests: true,
+		Does: "list the amounts that members are asked to accept beyond their baskets' maximums",
+	})
+	SettlementRoute = query(getSettlement, Route[IDRequest, SettlementResponse]{
+		Path: "order-settlement",
+		Does: "get an order's invoiced total and, once it is settled, each member's payments and later adjustments",
+	})
 	AdjustmentPreviewRoute = query(previewAdjustment, Route[orders.AdjustOrder, AdjustmentPreviewResponse]{
 		Path: "order-adjustment-preview", Acts: true,
-		Does: "show what the command adjust-order would refund, charge and ask for"})
+		Does: "show what the command adjust-order would refund, charge and ask for",
+	})
 )

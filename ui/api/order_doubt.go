@@ -3,8 +3,10 @@ package api
 import "coop/node/service/orders"
 
 // DoubtsRoute finds quantities that are probably mistyped. The commands accept them anyway.
-var DoubtsRoute = query(findDoubts, Route[DoubtsRequest, DoubtsResponse]{Path: "doubt-quantities", Acts: true,
-	Does: "check a basket or a delivery for quantities that are probably mistyped"})
+var DoubtsRoute = query(findDoubts, Route[DoubtsRequest, DoubtsResponse]{
+	Path: "doubt-quantities", Acts: true,
+	Does: "check a basket or a delivery for quantities that are probably mistyped",
+})
 
 type (
 	// DoubtsRequest is a command that has not been signed yet.

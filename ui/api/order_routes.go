@@ -29,26 +29,45 @@ var orderCommands = []CommandSpec{
 
 // The endpoints for suppliers and collective orders.
 var (
-	OrdersRoute = query(listOrders,
-		Route[OrdersRequest, OrdersResponse]{Path: "orders", Does: "list collective orders"})
-	OrderRoute = query(getOrder, Route[OrderRequest, OrderResponse]{Path: "order",
-		Does: "get one order with its articles and who gets what"})
-	OrderFileRoute = query(getOrderFile, Route[OrderFileRequest, OrderFileResponse]{Path: "order-file",
-		Does: "export the supplier's order, the packing lists or the amounts as CSV or xlsx"})
-	OrderDatesRoute = query(listOrderDates, Route[Nothing, OrderDatesResponse]{Path: "order-dates",
-		Does: "list the coming deadlines and pickups of orders"})
-	PickupRoute = query(getPickup, Route[PickupRequest, PickupResponse]{Path: "pickup",
-		Does: "get one packing list for all orders of a pickup day"})
-	PickupFileRoute = query(getPickupFile, Route[PickupFileRequest, OrderFileResponse]{Path: "pickup-file",
-		Does: "export the packing list of a pickup day as CSV or xlsx"})
-	OpenOrderRoute = call((*Server).openOrder, Route[OpenOrderRequest, StockedResponse]{Path: "open-order", Acts: true,
-		Does: "open orders from a catalogue or a price list, as a buyer"})
+	OrdersRoute = query(listOrders, Route[OrdersRequest, OrdersResponse]{
+		Path: "orders", Guests: true,
+		Does: "list collective orders",
+	})
+	OrderRoute = query(getOrder, Route[OrderRequest, OrderResponse]{
+		Path: "order", Guests: true,
+		Does: "get one order with its articles and who gets what",
+	})
+	OrderFileRoute = query(getOrderFile, Route[OrderFileRequest, OrderFileResponse]{
+		Path: "order-file",
+		Does: "export the supplier's order, the packing lists or the amounts as CSV or xlsx",
+	})
+	OrderDatesRoute = query(listOrderDates, Route[Nothing, OrderDatesResponse]{
+		Path: "order-dates",
+		Does: "list the coming deadlines and pickups of orders",
+	})
+	PickupRoute = query(getPickup, Route[PickupRequest, PickupResponse]{
+		Path: "pickup",
+		Does: "get one packing list for all orders of a pickup day",
+	})
+	PickupFileRoute = query(getPickupFile, Route[PickupFileRequest, OrderFileResponse]{
+		Path: "pickup-file",
+		Does: "export the packing list of a pickup day as CSV or xlsx",
+	})
+	OpenOrderRoute = call((*Server).openOrder, Route[OpenOrderRequest, StockedResponse]{
+		Path: "open-order", Acts: true,
+		Does: "open orders from a catalogue or a price list, as a buyer",
+	})
 
-	SuppliersRoute = query(listSuppliers, Route[Nothing, SuppliersResponse]{Path: "suppliers",
-		Does: "list the suppliers"})
-	CatalogueRoute = query(getCatalogue, Route[CatalogueRequest, CatalogueResponse]{Path: "catalogue",
-		Does: "get a supplier's catalogue"})
-	ImportCatalogueRoute = call((*Server).importCatalogue,
-		Route[ImportCatalogueRequest, StockedResponse]{Path: "import-catalogue",
-			Acts: true, Does: "update suppliers' catalogues from a price list, as a buyer"})
+	SuppliersRoute = query(listSuppliers, Route[Nothing, SuppliersResponse]{
+		Path: "suppliers",
+		Does: "list the suppliers",
+	})
+	CatalogueRoute = query(getCatalogue, Route[CatalogueRequest, CatalogueResponse]{
+		Path: "catalogue",
+		Does: "get a supplier's catalogue",
+	})
+	ImportCatalogueRoute = call((*Server).importCatalogue, Route[ImportCatalogueRequest, StockedResponse]{
+		Path: "import-catalogue", Acts: true,
+		Does: "update suppliers' catalogues from a price list, as a buyer",
+	})
 )

@@ -27,30 +27,56 @@ var pollCommands = []CommandSpec{
 
 // The endpoints for polls.
 var (
-	PollTypesRoute = query(listPollTypes, Route[Nothing, PollTypesResponse]{Path: "poll-types",
-		Does: "list the types of poll"})
-	PollTemplatesRoute = query(listPollTemplates, Route[Nothing, PollTemplatesResponse]{Path: "poll-templates",
-		Does: "list the templates for polls"})
-	PollTemplateRoute = query(getPollTemplate, Route[IDRequest, PollTemplate]{Path: "poll-template",
-		Does: "get one template by its id or name"})
-	DiscussionsRoute = query(listDiscussions, Route[DiscussionsRequest, DiscussionsResponse]{Path: "discussions",
-		Does: "list the discussions that have no proposal"})
-	DiscussionRoute = query(getDiscussion, Route[IDRequest, Discussion]{Path: "discussion",
-		Does: "get one discussion with its comments"})
-	AmendmentRoute = query(getAmendment, Route[IDRequest, Amendment]{Path: "amendment",
-		Does: "get one amendment with its changes"})
-	BallotFileRoute = query(getBallotFile, Route[IDRequest, BallotFileResponse]{Path: "ballot-file",
-		Does: "export ranked ballots as a BLT file"})
-	BallotPaperRoute = query(getBallotPaper, Route[IDRequest, PaperForm]{Path: "ballot-paper",
-		Does: "get a blank ballot paper for a vote at a meeting"})
-	ProxyFormRoute = query(getProxyForm, Route[IDRequest, PaperForm]{Path: "proxy-form",
-		Does: "get a blank proxy form for a meeting"})
-	BeleniosRoute = query(getBelenios, Route[IDRequest, BeleniosResponse]{Path: "belenios",
-		Does: "export a counted secret poll for belenios-tool"})
-	TrusteesRoute = query(getTrustees, Route[Nothing, TrusteesResponse]{Path: "trustees",
-		Does: "get the trustees of secret ballots and their stock of keys"})
-	ProxiesRoute = query(listProxies, Route[Nothing, ProxiesResponse]{Path: "proxies",
-		Does: "list the proxies in force"})
-	RolesRoute = query(listElectedRoles, Route[Nothing, RolesResponse]{Path: "roles",
-		Does: "list roles with their holders, terms and elections"})
+	PollTypesRoute = query(listPollTypes, Route[Nothing, PollTypesResponse]{
+		Path: "poll-types", Guests: true,
+		Does: "list the types of poll",
+	})
+	PollTemplatesRoute = query(listPollTemplates, Route[Nothing, PollTemplatesResponse]{
+		Path: "poll-templates", Guests: true,
+		Does: "list the templates for polls",
+	})
+	PollTemplateRoute = query(getPollTemplate, Route[IDRequest, PollTemplate]{
+		Path: "poll-template", Guests: true,
+		Does: "get one template by its id or name",
+	})
+	DiscussionsRoute = query(listDiscussions, Route[DiscussionsRequest, DiscussionsResponse]{
+		Path: "discussions", Guests: true,
+		Does: "list the discussions that have no proposal",
+	})
+	DiscussionRoute = query(getDiscussion, Route[IDRequest, Discussion]{
+		Path: "discussion", Guests: true,
+		Does: "get one discussion with its comments",
+	})
+	AmendmentRoute = query(getAmendment, Route[IDRequest, Amendment]{
+		Path: "amendment", Guests: true,
+		Does: "get one amendment with its changes",
+	})
+	BallotFileRoute = query(getBallotFile, Route[IDRequest, BallotFileResponse]{
+		Path: "ballot-file", Guests: true,
+		Does: "export ranked ballots as a BLT file",
+	})
+	BallotPaperRoute = query(getBallotPaper, Route[IDRequest, PaperForm]{
+		Path: "ballot-paper", Guests: true,
+		Does: "get a blank ballot paper for a vote at a meeting",
+	})
+	ProxyFormRoute = query(getProxyForm, Route[IDRequest, PaperForm]{
+		Path: "proxy-form", Guests: true,
+		Does: "get a blank proxy form for a meeting",
+	})
+	BeleniosRoute = query(getBelenios, Route[IDRequest, BeleniosResponse]{
+		Path: "belenios",
+		Does: "export a counted secret poll for belenios-tool",
+	})
+	TrusteesRoute = query(getTrustees, Route[Nothing, TrusteesResponse]{
+		Path: "trustees", Guests: true,
+		Does: "get the trustees of secret ballots and their stock of keys",
+	})
+	ProxiesRoute = query(listProxies, Route[Nothing, ProxiesResponse]{
+		Path: "proxies", Guests: true,
+		Does: "list the proxies in force",
+	})
+	RolesRoute = query(listElectedRoles, Route[Nothing, RolesResponse]{
+		Path: "roles", Guests: true,
+		Does: "list roles with their holders, terms and elections",
+	})
 )

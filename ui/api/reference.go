@@ -1,12 +1,13 @@
 package api
 
 import (
+	"net/http"
 	"reflect"
 	"strings"
 )
 
-// Asked describes one endpoint for the API reference.
-type Asked struct {
+// Endpoint describes one endpoint for the API reference.
+type Endpoint struct {
 	Path   string       // relative to [Base]
 	Does   string       // its summary
 	Acts   bool         // whether it is a POST
@@ -15,18 +16,28 @@ type Asked struct {
 	Fields []string     // the JSON names of the request's fields
 	Type   reflect.Type // the request type
 	Answer reflect.Type // the response type
+
+	Guests   bool // see [Route.Guests]
+	Screened bool // whether it has a [Route.Screen]
 }
 
 // Reference lists all endpoints, including commands.
-func Reference() (all []Asked) {
+func Reference() []Endpoint { return catalog.Endpoints() }
+
+// Endpoints lists the declared routes, and the catalog's commands.
+func (c *Catalog) Endpoints() (all []Endpoint) {
 	for _, r := range new(Server).routes() {
 		q := reflect.TypeOf(r.request)
-		all = append(all, Asked{r.path, r.summary, r.method == "POST", r.streamed, r.file, fieldsOf(q), q,
-			reflect.TypeOf(r.response)})
+		all = append(all, Endpoint{
+			Path: r.path, Does: r.summary, Acts: r.method == http.MethodPost, Goes: r.streamed, File: r.file,
+			Fields: fieldsOf(q), Type: q, Answer: reflect.TypeOf(r.response), Guests: r.guests, Screened: r.screened,
+		})
 	}
-	for _, w := range Commands {
-		all = append(all, Asked{"do/" + w.Name, w.Does, true, false, false, fieldsOf(w.Type), w.Type,
-			reflect.TypeFor[CommandResult]()})
+	for _, cmd := range c.Commands {
+		all = append(all, Endpoint{
+			Path: "do/" + cmd.Name, Does: cmd.Does, Acts: true,
+			Fields: fieldsOf(cmd.Type), Type: cmd.Type, Answer: reflect.TypeFor[CommandResult](),
+		})
 	}
 	return all
 }

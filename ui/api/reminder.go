@@ -13,11 +13,14 @@ import (
 
 // The endpoints for reminders outside the app.
 var (
-	RemindersRoute = call((*Server).reminders, Route[Nothing, RemindersResponse]{Path: "reminders",
-		Does: "get the user's settings for reminders outside the app"})
-	SetRemindersRoute = call((*Server).setReminders,
-		Route[SetRemindersRequest, RemindersResponse]{Path: "set-reminders",
-			Acts: true, Guarded: true, Does: "change the user's settings for reminders outside the app"})
+	RemindersRoute = call((*Server).reminders, Route[Nothing, RemindersResponse]{
+		Path: "reminders",
+		Does: "get the user's settings for reminders outside the app",
+	})
+	SetRemindersRoute = call((*Server).setReminders, Route[SetRemindersRequest, RemindersResponse]{
+		Path: "set-reminders", Acts: true, Guarded: true,
+		Does: "change the user's settings for reminders outside the app",
+	})
 )
 
 type (

@@ -15,6 +15,16 @@ type Route[Q, A any] struct {
 	Outside bool   // whether it also works before the node is admitted to a co-op
 	Guarded bool   // whether it is refused while the keys are locked, like every command
 
+	// MaxBytes limits the body of a POST, if that needs more than the usual limit.
+	MaxBytes int64
+
+	// Guests opens a query to the pages of guests and former members. Without it, they get [MembersOnly].
+	Guests bool
+
+	// Screen removes from a response what a limited view may not show, and reports whether any of it may be shown. It
+	// applies to guests, and to the members whom the bylaw privacy limits. If it is nil, they see the whole response.
+	Screen func(*Presenter, *A) bool
+
 	read func(*Presenter, Q) (A, error) // the handler, for a route that only reads a [Presenter]
 }
 
@@ -36,13 +46,15 @@ func (r Route[Q, A]) Answer(pr *Presenter, q Q) (out A, err error) {
 	if r.Guarded && pr.Locked {
 		return out, reason.New("keys/locked")
 	}
-	if out, err = r.read(pr, q); err != nil || (pr.SeesAll() && pr.Discretion() == "") {
-		return out, err
+	if !r.Guests && !pr.SeesAll() {
+		return out, reason.New(MembersOnly)
 	}
-	if err := pr.screen(&out); err != nil {
-		return *new(A), err
+	out, err = r.read(pr, q)
+	isLimited := !pr.SeesAll() || pr.Discretion() != ""
+	if err == nil && isLimited && r.Screen != nil && !r.Screen(pr, &out) {
+		return *new(A), reason.New(MembersOnly)
 	}
-	return out, nil
+	return out, err
 }
 
 // Stream describes an endpoint that sends one JSON value per line for as long as the client listens.

@@ -21,23 +21,38 @@ const maxCustomerRunes = 1000
 
 // The endpoints for customers' requests. Each device has only those that it has fetched or was passed.
 var (
-	RequestsRoute = query(listRequests, Route[Nothing, RequestsResponse]{Path: "customer-requests",
-		Does: "list the customers' requests that wait for an answer"})
-	RequestRoute = query(getRequest, Route[IDRequest, CustomerRequest]{Path: "customer-request",
-		Does: "get a customer's request, whose ID is the source of its sale"})
+	RequestsRoute = query(listRequests, Route[Nothing, RequestsResponse]{
+		Path: "customer-requests",
+		Does: "list the customers' requests that wait for an answer",
+	})
+	RequestRoute = query(getRequest, Route[IDRequest, CustomerRequest]{
+		Path: "customer-request", Guests: true,
+		Does: "get a customer's request, whose ID is the source of its sale",
+	})
 	AcceptRequestRoute = call((*Server).acceptRequest, Route[AcceptRequestRequest, CustomerRequest]{
-		Path: "accept-customer-request", Acts: true, Guarded: true, Does: "record a sale and answer the customer"})
+		Path: "accept-customer-request", Acts: true, Guarded: true,
+		Does: "record a sale and answer the customer",
+	})
 	AcceptRequestsRoute = call((*Server).acceptRequests, Route[AcceptRequestsRequest, RequestsResponse]{
 		Path: "accept-customer-requests", Acts: true, Guarded: true,
-		Does: "accept several customers' requests, oldest first, and list what became of each"})
+		Does: "accept several customers' requests, oldest first, and list what became of each",
+	})
 	DeclineRequestRoute = call((*Server).declineRequest, Route[IDRequest, CustomerRequest]{
-		Path: "decline-customer-request", Acts: true, Guarded: true, Does: "decline a customer's request"})
+		Path: "decline-customer-request", Acts: true, Guarded: true,
+		Does: "decline a customer's request",
+	})
 	SetCustomerRoute = call((*Server).setCustomer, Route[SetCustomerRequest, CustomerRequest]{
-		Path: "set-customer", Acts: true, Guarded: true, Does: "enter or correct a sale's customer"})
+		Path: "set-customer", Acts: true, Guarded: true,
+		Does: "enter or correct a sale's customer",
+	})
 	ForgetCustomerRoute = call((*Server).forgetCustomer, Route[IDRequest, Nothing]{
-		Path: "forget-customer", Acts: true, Guarded: true, Does: "delete a request's customer from this device"})
+		Path: "forget-customer", Acts: true, Guarded: true,
+		Does: "delete a request's customer from this device",
+	})
 	PurgeCustomerRoute = call((*Server).purgeCustomer, Route[IDRequest, Nothing]{
-		Path: "purge-customer", Acts: true, Guarded: true, Does: "delete a request's customer for all sellers"})
+		Path: "purge-customer", Acts: true, Guarded: true,
+		Does: "delete a request's customer for all sellers",
+	})
 )
 
 type (

@@ -18,13 +18,24 @@ var saleCommands = []CommandSpec{
 
 // The endpoints for the storefront and its sales.
 var (
-	StorefrontRoute = query(getStorefront, Route[Nothing, StorefrontResponse]{Path: "storefront",
-		Does: "get the settings of the public storefront"})
-	ProductsRoute = query(listProducts, Route[ProductsRequest, ProductsResponse]{Path: "products",
-		Does: "list what the storefront offers"})
-	SalesRoute = query(listSales,
-		Route[SalesRequest, SalesResponse]{Path: "sales", Does: "list sales to customers, newest first"})
-	SaleRoute    = query(getSale, Route[IDRequest, SaleResponse]{Path: "sale", Does: "get a sale with its payments"})
-	SaleDayRoute = query(getSaleDay, Route[SaleDayRequest, SaleDayResponse]{Path: "sale-day",
-		Does: "get what to make and hand over on a pickup day, and its takings"})
+	StorefrontRoute = query(getStorefront, Route[Nothing, StorefrontResponse]{
+		Path: "storefront",
+		Does: "get the settings of the public storefront",
+	})
+	ProductsRoute = query(listProducts, Route[ProductsRequest, ProductsResponse]{
+		Path: "products",
+		Does: "list what the storefront offers",
+	})
+	SalesRoute = query(listSales, Route[SalesRequest, SalesResponse]{
+		Path: "sales",
+		Does: "list sales to customers, newest first",
+	})
+	SaleRoute = query(getSale, Route[IDRequest, SaleResponse]{
+		Path: "sale",
+		Does: "get a sale with its payments",
+	})
+	SaleDayRoute = query(getSaleDay, Route[SaleDayRequest, SaleDayResponse]{
+		Path: "sale-day",
+		Does: "get what to make and hand over on a pickup day, and its takings",
+	})
 )

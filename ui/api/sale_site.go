@@ -22,8 +22,10 @@ import (
 )
 
 // PublicSiteRoute is the only source of the public pages. Its response must never name a member or a record.
-var PublicSiteRoute = query(getPublicSite, Route[Nothing, PublicSiteResponse]{Path: "storefront/site",
-	Does: "get everything that the storefront shows to the public"})
+var PublicSiteRoute = query(getPublicSite, Route[Nothing, PublicSiteResponse]{
+	Path: "storefront/site",
+	Does: "get everything that the storefront shows to the public",
+})
 
 type (
 	// PublicSiteResponse is the confirmed content of the storefront, worded in the storefront's language.

@@ -20,22 +20,30 @@ var sealedCommands = []CommandSpec{
 
 // The endpoints for messages and private details, other than commands.
 var (
-	MessagesRoute = query(listMessages, Route[MessagesRequest, MessagesResponse]{Path: "messages", Guarded: true,
-		Does: "list or search the user's private messages"})
-	ConversationsRoute = query(listConversations, Route[Nothing, ConversationsResponse]{Path: "conversations",
-		Does: "list the people with whom the user has messages"})
-	ReadMessagesRoute = call((*Server).readMessages,
-		Route[WhoRequest, Nothing]{Path: "read-messages", Acts: true, Guarded: true,
-			Does: "mark a conversation as read on this computer"})
-	MuteMessagesRoute = call((*Server).muteMessages,
-		Route[MuteRequest, Nothing]{Path: "mute-messages", Acts: true, Guarded: true,
-			Does: "mute or unmute a person's messages on this computer"})
-	PrivateDetailsRoute = query(getPrivateDetails,
-		Route[WhoRequest, PersonDetailsResponse]{Path: "private-details", Guarded: true,
-			Does: "get a person's private details"})
-	PrivateRegisterRoute = query(getPrivateRegister,
-		Route[PrivateRegisterRequest, PrivateRegisterResponse]{Path: "private-register",
-			Guarded: true, Does: "get the register of members with the private details that the user may read"})
+	MessagesRoute = query(listMessages, Route[MessagesRequest, MessagesResponse]{
+		Path: "messages", Guarded: true, Guests: true,
+		Does: "list or search the user's private messages",
+	})
+	ConversationsRoute = query(listConversations, Route[Nothing, ConversationsResponse]{
+		Path: "conversations", Guests: true,
+		Does: "list the people with whom the user has messages",
+	})
+	ReadMessagesRoute = call((*Server).readMessages, Route[WhoRequest, Nothing]{
+		Path: "read-messages", Acts: true, Guarded: true,
+		Does: "mark a conversation as read on this computer",
+	})
+	MuteMessagesRoute = call((*Server).muteMessages, Route[MuteRequest, Nothing]{
+		Path: "mute-messages", Acts: true, Guarded: true,
+		Does: "mute or unmute a person's messages on this computer",
+	})
+	PrivateDetailsRoute = query(getPrivateDetails, Route[WhoRequest, PersonDetailsResponse]{
+		Path: "private-details", Guarded: true, Guests: true,
+		Does: "get a person's private details",
+	})
+	PrivateRegisterRoute = query(getPrivateRegister, Route[PrivateRegisterRequest, PrivateRegisterResponse]{
+		Path: "private-register", Guarded: true,
+		Does: "get the register of members with the private details that the user may read",
+	})
 )
 
 // warnOfKeys says what a command means for sealed texts and their keys, in a co-op that has any.

@@ -31,7 +31,6 @@ import (
 	"coop/node"
 	"coop/node/command"
 	"coop/node/service/payments"
-	"coop/node/service/tellers"
 	"coop/node/view"
 	"coop/ui/words"
 )
@@ -40,17 +39,15 @@ import (
 // field is removed or changes its meaning. Fields may be added at any time.
 const Version = 2
 
-// maxRequestBytes limits a request body. It allows for a 15 MB file in base64.
+// maxRequestBytes limits a request body, unless its route has [Route.MaxBytes]. It allows for a 15 MB file in base64.
 const maxRequestBytes = 21 << 20
 
-// maxPhotoRequestBytes is the limit for [AddPhotoRoute].
-const maxPhotoRequestBytes = node.MaxPictureBytes/3*4 + 1<<10
-
-// Server serves the API of one node. See [New].
+// Server serves the API of one node. See [Catalog.Handler].
 type Server struct {
 	node         *node.Node
 	plainSpeaker words.Speaker // renders messages without the co-op's names and units
 	process      Process
+	catalog      *Catalog
 }
 
 // Process holds the operations that the API needs from the process that runs
@@ -92,11 +89,11 @@ type Process struct {
 	ForPages bool
 }
 
-// New returns the handler for a node's API. Messages are in the given language,
+// Handler returns the handler for a node's API. Messages are in the given language,
 // unless a request has a [LanguageHeader].
-func New(n *node.Node, language *words.Language, process Process) http.Handler {
+func (c *Catalog) Handler(n *node.Node, language *words.Language, process Process) http.Handler {
 	return byLanguage(language, func(l *words.Language) http.Handler {
-		return (&Server{n, words.Speaker{Language: l}, process}).handler()
+		return (&Server{n, words.Speaker{Language: l}, process, c}).handler()
 	})
 }
 
@@ -108,7 +105,7 @@ func (s *Server) handler() http.Handler {
 	for _, r := range s.routes() {
 		handlers[endpoint{r.method, Base + r.path}] = r.handler
 	}
-	for _, w := range Commands {
+	for _, w := range s.catalog.Commands {
 		handlers[endpoint{http.MethodPost, Base + "do/" + w.Name}] = s.commandHandler(w)
 	}
 	m := http.NewServeMux() // cleans paths
@@ -131,7 +128,7 @@ func (s *Server) handler() http.Handler {
 // is still creating or joining a co-op. Routes that need a node return an error.
 func Begin(language *words.Language, process Process) http.Handler {
 	return byLanguage(language, func(l *words.Language) http.Handler {
-		return (&Server{nil, words.Speaker{Language: l}, process}).handlerWithoutNode()
+		return (&Server{nil, words.Speaker{Language: l}, process, nil}).handlerWithoutNode()
 	})
 }
 
@@ -151,18 +148,23 @@ type handlerEntry struct {
 	request, response     any  // zero values of the request and response types
 	streamed              bool // whether the response is a stream of rows
 	file                  bool // whether a file is transferred: downloaded if answer is nil, otherwise uploaded
+	guests, screened      bool // whether it has [Route.Guests] and [Route.Screen]
 	handler               http.Handler
 }
 
 // untypedRoute is a [Route] without its type parameters, so that the code that serves it is compiled only once.
 type untypedRoute struct {
-	method, path, does string
-	guarded            bool
-	question, answer   reflect.Type
+	method, path, does        string
+	guarded, guests, screened bool
+	question, answer          reflect.Type
 }
 
 func untyped[Q, A any](r Route[Q, A]) untypedRoute {
-	return untypedRoute{r.method(), r.Path, r.Does, r.Guarded, reflect.TypeFor[Q](), reflect.TypeFor[A]()}
+	return untypedRoute{
+		method: r.method(), path: r.Path, does: r.Does,
+		guarded: r.Guarded, guests: r.Guests, screened: r.Screen != nil,
+		question: reflect.TypeFor[Q](), answer: reflect.TypeFor[A](),
+	}
 }
 
 // serveQuery serves a query from one consistent view, in a single pass through the
@@ -191,10 +193,10 @@ func serveQuery(r untypedRoute, read func(pr *Presenter, q any) (any, error)) fu
 func serveCall(r untypedRoute, f func(*Server, context.Context, any) (any, error)) func(*Server) handlerEntry {
 	return func(s *Server) handlerEntry {
 		question, answer := reflect.Zero(r.question).Interface(), reflect.Zero(r.answer).Interface()
-		return handlerEntry{r.method, r.path, r.does, question, answer, false, false,
+		return handlerEntry{r.method, r.path, r.does, question, answer, false, false, r.guests, r.screened,
 			http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 				q := reflect.New(r.question).Interface()
-				err := s.decodeRequest(w, req, r.method == http.MethodPost, q)
+				err := r.decodeRequest(w, req, q)
 				if err == nil {
 					err = s.checkUnlocked(r.guarded)
 				}
@@ -216,11 +218,11 @@ func serveStream[Q, A any](
 ) handlerEntry {
 	var question Q
 	var answer A
-	return handlerEntry{http.MethodGet, r.Path, r.Does, question, answer, true, false,
+	return handlerEntry{http.MethodGet, r.Path, r.Does, question, answer, true, false, false, false,
 		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 			var q Q
 			begun := false
-			err := s.decodeRequest(w, req, false, &q)
+			err := decodeQuery(req.URL.Query(), &q)
 			if err == nil {
 				err = f(req.Context(), q, func(rows []A) error {
 					if !begun {
@@ -248,11 +250,11 @@ func serveDownload[Q any](
 	s *Server, r Download[Q], f func(ctx context.Context, q Q, to io.Writer, begin func(records int)) error,
 ) handlerEntry {
 	var question Q
-	return handlerEntry{http.MethodGet, r.Path, r.Does, question, nil, false, true,
+	return handlerEntry{http.MethodGet, r.Path, r.Does, question, nil, false, true, false, false,
 		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 			var q Q
 			begun := false
-			err := s.decodeRequest(w, req, false, &q)
+			err := decodeQuery(req.URL.Query(), &q)
 			if err == nil {
 				err = s.checkUnlocked(r.Guarded(q))
 			}
@@ -276,7 +278,7 @@ func serveDownload[Q any](
 func serveUpload[Q, A any](s *Server, r Upload[Q, A], f func(context.Context, Q, io.Reader) (A, error)) handlerEntry {
 	var question Q
 	var answer A
-	return handlerEntry{http.MethodPost, r.Path, r.Does, question, answer, false, true,
+	return handlerEntry{http.MethodPost, r.Path, r.Does, question, answer, false, true, false, false,
 		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 			var q Q
 			err := decodeQuery(req.URL.Query(), &q)
@@ -299,13 +301,12 @@ func sendRows[A any](w http.ResponseWriter, rows []A) error {
 	return http.NewResponseController(w).Flush()
 }
 
-// decodeRequest reads a route's parameters from the body if the route is a POST
-// (acts), and from the URL query otherwise.
-func (s *Server) decodeRequest(w http.ResponseWriter, r *http.Request, acts bool, into any) error {
-	if !acts {
-		return decodeQuery(r.URL.Query(), into)
+// decodeRequest reads a route's parameters from the body if the route is a POST, and from the URL query otherwise.
+func (r untypedRoute) decodeRequest(w http.ResponseWriter, req *http.Request, into any) error {
+	if r.method != http.MethodPost {
+		return decodeQuery(req.URL.Query(), into)
 	}
-	b, err := readBody(w, r)
+	b, err := readBody(w, req)
 	if err != nil {
 		return err
 	}
@@ -314,10 +315,7 @@ func (s *Server) decodeRequest(w http.ResponseWriter, r *http.Request, acts bool
 
 // readBody reads a request body up to its limit.
 func readBody(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	limit := int64(maxRequestBytes)
-	if r.URL.Path == Base+AddPhotoRoute.Path {
-		limit = maxPhotoRequestBytes
-	}
+	limit := cmp.Or(bodyLimits[r.URL.Path], maxRequestBytes)
 	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
 	if err != nil {
 		return nil, UnreadableRequest(err)
@@ -334,17 +332,17 @@ func (s *Server) commandHandler(row CommandSpec) http.Handler {
 			s.respond(w, nil, err)
 			return
 		}
-		wanted, err := row.read(b)
-		if err == nil {
-			wanted, err = s.consultNetwork(r.Context(), wanted)
+		cmd, err := row.read(b)
+		if err == nil && row.prepare != nil {
+			cmd, err = row.prepare(s, r.Context(), cmd)
 		}
 		switch {
 		case err != nil:
 			s.respond(w, nil, err)
 		case r.URL.Query().Get("try") != "":
-			s.respond(w, CommandResult{}, s.node.Try(r.Context(), wanted))
+			s.respond(w, CommandResult{}, s.node.Try(r.Context(), cmd))
 		default:
-			out, err := s.do(r.Context(), wanted)
+			out, err := s.do(r.Context(), cmd)
 			s.respond(w, out, err)
 		}
 	})
@@ -354,21 +352,14 @@ func (s *Server) commandHandler(row CommandSpec) http.Handler {
 // node's event loop, so no other change can come between them.
 func (s *Server) do(ctx context.Context, cmd command.Command) (out CommandResult, err error) {
 	var said error
-	doubts := s.doubtsBefore(ctx, cmd)
+	doubts := s.catalog.DoubtsBefore(s, ctx, cmd)
 	_, err = s.node.Do(ctx, cmd, func(v *view.View, ids []record.ID, refused error) {
 		pr := s.presenterOf(v)
 		if refused != nil {
 			said = pr.Error(refused)
 		} else {
 			out = pr.describeResult(ids)
-			pr.warnOfRounding(cmd, &out)
-			warnOfSale(pr, cmd, &out)
-			warnOfKeys(pr, cmd, &out)
-			out.Warnings = append(out.Warnings, pr.tableWarnings(cmd)...)
-			warnOfDays(pr, doubts, &out)
-			if doubt := pr.doubtIntent(cmd); doubt != nil {
-				out.Warnings = append(out.Warnings, pr.localize(doubt))
-			}
+			s.catalog.Warn(pr, cmd, doubts, &out)
 		}
 	})
 	return out, cmp.Or(said, err)
@@ -473,11 +464,6 @@ func (pr *Presenter) describeResult(ids []record.ID) CommandResult {
 	if p, ok := payments.PaymentOfRecord(pr.View, out.ID); ok {
 		paid := pr.payment(p)
 		out.Payment = &paid
-	}
-	pr.addWarnings(&out)
-	out.ID = pr.State.Orders.OpenedBy(out.ID) // the next order of a series has an ID of its own
-	if why := tellers.Unsynced(pr.Own()); why != nil {
-		out.Warnings = append(out.Warnings, pr.localize(why))
 	}
 	return out
 }

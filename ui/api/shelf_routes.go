@@ -15,16 +15,26 @@ var shelfCommands = []CommandSpec{
 
 // The endpoints for the shop shelf and for QR codes, other than commands.
 var (
-	ShelfRoute = query(listShelf, Route[Nothing, ShelfResponse]{Path: "shelf",
-		Does: "list the items on the shop shelf"})
+	ShelfRoute = query(listShelf, Route[Nothing, ShelfResponse]{
+		Path: "shelf", Guests: true,
+		Does: "list the items on the shop shelf",
+	})
 
-	BookingsRoute = query(listShelfBookings, Route[BookingsRequest, BookingsResponse]{Path: "shelf-bookings",
-		Does: "list the latest bookings from the shelf, with the unpaid ones first"})
-	BookingRoute = query(getShelfBooking, Route[IDRequest, ShelfBooking]{Path: "shelf-booking",
-		Does: "get one booking from the shelf"})
+	BookingsRoute = query(listShelfBookings, Route[BookingsRequest, BookingsResponse]{
+		Path: "shelf-bookings", Guests: true,
+		Does: "list the latest bookings from the shelf, with the unpaid ones first",
+	})
+	BookingRoute = query(getShelfBooking, Route[IDRequest, ShelfBooking]{
+		Path: "shelf-booking", Guests: true, Screen: screenShelfBooking,
+		Does: "get one booking from the shelf",
+	})
 
-	MakeCodeRoute = query(makeCode, Route[MakeCodeRequest, Code]{Path: "payment-code",
-		Does: "get the text of a QR code that prepares a payment"})
-	ReadCodeRoute = query(readCode, Route[ReadCodeRequest, Code]{Path: "read-code",
-		Does: "read the text of a payment code or a shelf label"})
+	MakeCodeRoute = query(makeCode, Route[MakeCodeRequest, Code]{
+		Path: "payment-code", Guests: true,
+		Does: "get the text of a QR code that prepares a payment",
+	})
+	ReadCodeRoute = query(readCode, Route[ReadCodeRequest, Code]{
+		Path: "read-code",
+		Does: "read the text of a payment code or a shelf label",
+	})
 )

@@ -14,12 +14,17 @@ var shiftCommands = []CommandSpec{
 
 // The endpoints for work shifts, other than commands.
 var (
-	ShiftsRoute = query(listShifts, Route[Nothing, ShiftsResponse]{Path: "shifts",
-		Does: "list the upcoming dates of all shifts"})
-	ShiftRoute = query(listShiftDates,
-		Route[IDRequest, ShiftsResponse]{Path: "shift", Does: "list all dates of one shift"})
+	ShiftsRoute = query(listShifts, Route[Nothing, ShiftsResponse]{
+		Path: "shifts", Guests: true,
+		Does: "list the upcoming dates of all shifts",
+	})
+	ShiftRoute = query(listShiftDates, Route[IDRequest, ShiftsResponse]{
+		Path: "shift", Guests: true,
+		Does: "list all dates of one shift",
+	})
 
-	ParticipationRoute = query(getParticipation,
-		Route[ParticipationRequest, ParticipationResponse]{Path: "participation",
-			Does: "get each person's shift points in a period"})
+	ParticipationRoute = query(getParticipation, Route[ParticipationRequest, ParticipationResponse]{
+		Path: "participation", Guests: true,
+		Does: "get each person's shift points in a period",
+	})
 )

@@ -22,10 +22,14 @@ var slipCommands = []CommandSpec{
 
 // The endpoints for paper slips.
 var (
-	SlipsPreviewRoute = query(previewSlips, Route[payments.EnterSlips, SlipsResponse]{Path: "slips/preview", Acts: true,
-		Does: "show what entering paper slips would do"})
-	WaitingSlipsRoute = query(listWaitingSlips, Route[Nothing, PaymentsResponse]{Path: "slips/waiting",
-		Does: "list the payments and requests that the user can accept, also for others, oldest first"})
+	SlipsPreviewRoute = query(previewSlips, Route[payments.EnterSlips, SlipsResponse]{
+		Path: "slips/preview", Acts: true,
+		Does: "show what entering paper slips would do",
+	})
+	WaitingSlipsRoute = query(listWaitingSlips, Route[Nothing, PaymentsResponse]{
+		Path: "slips/waiting", Screen: screenPayments,
+		Does: "list the payments and requests that the user can accept, also for others, oldest first",
+	})
 )
 
 type (

@@ -12,8 +12,10 @@ import (
 )
 
 // ReversalsRoute lists what this computer had shown as confirmed before the tellers' log was rewritten.
-var ReversalsRoute = query(listReversals, Route[Nothing, ReversalsResponse]{Path: "reversals",
-	Does: "list the payments and decisions that lost their confirmation on this computer"})
+var ReversalsRoute = query(listReversals, Route[Nothing, ReversalsResponse]{
+	Path: "reversals", Guests: true,
+	Does: "list the payments and decisions that lost their confirmation on this computer",
+})
 
 var tellerCommands = []CommandSpec{
 	declareCommand[decide.RepeatProposal]("repeat-proposal", "propose a decision again that was lost in a reversal"),

@@ -12,8 +12,12 @@ var wageCommands = []CommandSpec{
 
 // The endpoints for workers' pay.
 var (
-	WagesRoute = query(listWages, Route[Nothing, WagesResponse]{Path: "wages",
-		Does: "list the months' pay lists, the rates of pay and the advances"})
-	PayListRoute = query(getPayList, Route[PayListRequest, PayListResponse]{Path: "wages/month",
-		Does: "get a month's pay list, or its draft"})
+	WagesRoute = query(listWages, Route[Nothing, WagesResponse]{
+		Path: "wages",
+		Does: "list the months' pay lists, the rates of pay and the advances",
+	})
+	PayListRoute = query(getPayList, Route[PayListRequest, PayListResponse]{
+		Path: "wages/month",
+		Does: "get a month's pay list, or its draft",
+	})
 )

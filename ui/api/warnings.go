@@ -2,6 +2,7 @@ package api
 
 import (
 	"coop/crdt/reason"
+	"coop/node/command"
 	"coop/node/service"
 	"coop/node/service/decide"
 	"coop/node/service/networks"
@@ -9,8 +10,28 @@ import (
 	"coop/node/service/payments"
 	"coop/node/service/peers"
 	"coop/node/service/tax"
+	"coop/node/service/tellers"
 	"coop/node/service/years"
 )
+
+// warn adds all warnings to the result of a command. doubts are those of [Server.doubtsBefore].
+func warn(pr *Presenter, cmd command.Command, doubts []*reason.Reason, out *CommandResult) {
+	if len(out.IDs) > 0 {
+		pr.addWarnings(out)
+		out.ID = pr.State.Orders.OpenedBy(out.ID) // the next order of a series has an ID of its own
+		if why := tellers.Unsynced(pr.Own()); why != nil {
+			out.Warnings = append(out.Warnings, pr.localize(why))
+		}
+	}
+	pr.warnOfRounding(cmd, out)
+	warnOfSale(pr, cmd, out)
+	warnOfKeys(pr, cmd, out)
+	out.Warnings = append(out.Warnings, pr.tableWarnings(cmd)...)
+	warnOfDays(pr, doubts, out)
+	if doubt := pr.doubtIntent(cmd); doubt != nil {
+		out.Warnings = append(out.Warnings, pr.localize(doubt))
+	}
+}
 
 // addWarnings says what is doubtful or unfinished about a command that succeeded.
 func (pr *Presenter) addWarnings(out *CommandResult) {

@@ -11,10 +11,16 @@ var yearCommands = []CommandSpec{
 
 // The endpoints for financial years.
 var (
-	YearsRoute = query(listYears, Route[Nothing, YearsResponse]{Path: "years", Does: "list the financial years"})
-	YearRoute  = query(getYear, Route[YearRequest, YearResponse]{Path: "year",
-		Does: "get a financial year, with its totals and what its accounts still lack"})
-	OpeningSheetRoute = call((*Server).previewOpening,
-		Route[years.ProposeOpening, OpeningSheetResponse]{Path: "year/opening",
-			Acts: true, Does: "preview an opening balance sheet, which signs nothing"})
+	YearsRoute = query(listYears, Route[Nothing, YearsResponse]{
+		Path: "years",
+		Does: "list the financial years",
+	})
+	YearRoute = query(getYear, Route[YearRequest, YearResponse]{
+		Path: "year",
+		Does: "get a financial year, with its totals and what its accounts still lack",
+	})
+	OpeningSheetRoute = call((*Server).previewOpening, Route[years.ProposeOpening, OpeningSheetResponse]{
+		Path: "year/opening", Acts: true,
+		Does: "preview an opening balance sheet, which signs nothing",
+	})
 )

@@ -281,6 +281,9 @@ func (cmd Vote) Ballot() CastBallot {
 
 func (cmd Vote) MarshalJSON() ([]byte, error) { return json.Marshal(cmd.Ballot()) }
 
+// SentAs tells a client of the API to which endpoint it posts cmd.
+func (cmd Vote) SentAs() command.Command { return cmd.Ballot() }
+
 func (cmd Vote) Records(a *command.Author) ([]command.Unsigned, error) {
 	return cmd.Ballot().Records(a)
 }
