@@ -70,7 +70,7 @@ func partsOf(all []Field, name string, v reflect.Value) []Field {
 		case part.Anonymous: // embedded fields are encoded inline
 			all = partsOf(all, name, v.Field(i))
 		default:
-			all = fieldsOf(all, joinPath(name, protocolName(part.Name)), v.Field(i))
+			all = fieldsOf(all, joinPath(name, protocolName(part)), v.Field(i))
 		}
 	}
 	return all
@@ -78,8 +78,12 @@ func partsOf(all []Field, name string, v reflect.Value) []Field {
 
 func joinPath(name, part string) string { return strings.TrimPrefix(name+"/"+part, "/") }
 
-// protocolName converts a Go field name to its spelling in PROTOCOL.md.
-func protocolName(name string) string {
+// protocolName returns a field's name in PROTOCOL.md. That follows from its Go name, unless the tag "name" gives it.
+func protocolName(f reflect.StructField) string {
+	if tagged := f.Tag.Get("name"); tagged != "" {
+		return tagged
+	}
+	name := f.Name
 	if name == strings.ToUpper(name) {
 		return strings.ToLower(name)
 	}

@@ -21,7 +21,8 @@ type Subject struct {
 	// Identify returns the item that has an ID.
 	Identify func(s *coop.State, id record.ID) Item
 
-	// Searchable returns the IDs of the items that a search finds by their titles, the most relevant first.
+	// Searchable returns the IDs of the items that a search finds by their titles, the most relevant first. It needs
+	// Identify.
 	Searchable func(v *View) []record.ID
 
 	// ComingDates returns the user's deadlines and appointments.

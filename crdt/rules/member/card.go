@@ -100,9 +100,9 @@ func (t JoinRequestTerms) check() error {
 
 // Admission is the body of a [KindAdmit] operation, with which a sponsor admits a newcomer.
 type Admission struct {
-	_       struct{} `cbor:",toarray"`
-	Request JoinRequest
-	Sig     record.Sig // the sponsor's signature of the [record.Certificate] for the newcomer's device
+	_       struct{}    `cbor:",toarray"`
+	Request JoinRequest `name:"card"`
+	Sig     record.Sig  // the sponsor's signature of the [record.Certificate] for the newcomer's device
 }
 
 // Admit returns the body with which the sponsor's device by admits the author of c.

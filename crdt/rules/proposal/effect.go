@@ -38,7 +38,7 @@ type Effect struct {
 	Days     uint32       `field:"9"`
 	On       bool         `field:"10"`
 	Keys     []record.Key `field:"11"`
-	Body     []byte       `field:"12"`
+	Body     []byte       `field:"12" name:"card"`
 	Proposal record.ID    `field:"13"`
 	Line     uint32       `field:"14"`
 	Doc      record.ID    `field:"15"`

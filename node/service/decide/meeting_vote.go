@@ -25,7 +25,6 @@ var MeetingVoteSubject = view.Subject{
 		{Kind: TaskRoomSign, Find: roomSignTasks},
 		{Kind: TaskRoomResult, Find: roomResultTasks},
 	},
-	Searchable:     searchableMeetingVoteIDs,
 	DescribeRecord: describeMeetingVoteRecord,
 	Notify:         notifyOfMeetingVote,
 }
@@ -102,13 +101,6 @@ func VotesToConfirm(item proposal.Item, me record.ID) (request record.ID, votes 
 		}
 	}
 	return request, votes
-}
-
-func searchableMeetingVoteIDs(v *view.View) (ids []record.ID) {
-	for m := range v.State.Meetings.Newest() {
-		ids = append(ids, m.ID)
-	}
-	return ids
 }
 
 func roomSignTasks(v *view.View) (list view.TaskList) {
