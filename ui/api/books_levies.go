@@ -74,7 +74,8 @@ func listLevies(pr *Presenter, q WhoRequest) (out LeviesResponse, err error) {
 		}
 	}
 	for b := range pr.State.BooksEnv().ScheduledLevies() {
-		out.Scheduled = append(out.Scheduled, pr.effect(proposal.NewEffect(proposal.EffectLevy, b)).Does)
+		out.Scheduled = append(out.Scheduled,
+			pr.localize(proposal.NewEffect(proposal.EffectLevy, b).Says(pr.State.Ledger)))
 	}
 	open, ok := pr.State.Books.Open(pr.State.People)
 	if !ok {

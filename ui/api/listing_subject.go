@@ -64,7 +64,7 @@ type commentRow struct {
 	About      record.ID `json:"about"` // a listing, a proposal, a draft or a meeting
 	AboutTitle string    `json:"about_title"`
 
-	hasSection bool // whether an imported history shows it with its listing or proposal
+	hasSection bool `json:"-"` // whether an imported history shows it with its listing or proposal
 }
 
 // discussedItem returns what a comment is about. It reports false if that was erased or never existed.
