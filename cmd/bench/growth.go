@@ -16,6 +16,8 @@ import (
 	"coop/internal/sim/flood"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/words"
 )
 
@@ -113,13 +115,13 @@ func visit(ctx context.Context, dir string) (out grown) {
 		check(fmt.Errorf("%d records of the town have no effect", s.Problems().Len()))
 	}
 	out.OwnMost = most()
-	b, client := &bench{ctx: ctx}, api.Direct(api.New(p.node, words.English, api.Process{}))
-	out.Status = timeQuery(b, client, api.StatusRoute, api.StatusRequest{}, func() {
+	b, client := &bench{ctx: ctx}, api.Direct(allapi.New(p.node, words.English, api.Process{}))
+	out.Status = timeQuery(b, client, allapi.StatusRoute, allapi.StatusRequest{}, func() {
 		began := time.Now()
 		p.does(payments.Pay{Who: member.Treasury, Amount: "0.01"})
 		out.Append = append(out.Append, millis(began))
 	})
-	out.Page = timeQuery(b, client, api.ListingsRoute, api.ListingsRequest{}, func() {})
+	out.Page = timeQuery(b, client, marketapi.ListingsRoute, marketapi.ListingsRequest{}, func() {})
 	out.Own = ownMemory()
 	out.Heap, out.Peak = heap(), peakMemory()
 	return out

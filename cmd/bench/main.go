@@ -36,6 +36,10 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/words"
 )
 
@@ -540,7 +544,7 @@ func (b *bench) page() {
 	a := b.found()
 	defer a.close()
 	b.fill(a, n)
-	client := api.Direct(api.New(a.node, words.English, api.Process{}))
+	client := api.Direct(allapi.New(a.node, words.English, api.Process{}))
 	var all, one []float64
 	for i := range 20 {
 		all = append(all, b.list(client, ""))
@@ -553,8 +557,8 @@ func (b *bench) page() {
 // list fetches all listings that match search, page by page as the CLI does, and returns the milliseconds taken.
 func (b *bench) list(client *api.Client, search string) float64 {
 	began := time.Now()
-	for q := (api.ListingsRequest{Search: search, Page: api.Page{Limit: api.PageMost}}); ; {
-		out, err := api.Call(b.ctx, client, api.ListingsRoute, q)
+	for q := (marketapi.ListingsRequest{Search: search, Page: api.Page{Limit: api.PageMost}}); ; {
+		out, err := api.Call(b.ctx, client, marketapi.ListingsRoute, q)
 		check(err)
 		if len(out.Listings) == 0 {
 			check(fmt.Errorf("nothing found"))
@@ -577,13 +581,13 @@ func (b *bench) answers() {
 	b.fill(a, listings)
 	writers(list, func(int) { a.does(payments.Pay{Who: "treasury", Amount: "0.01"}) })
 	writers(proposals, func(i int) { a.does(decide.OpenProposal{Title: fmt.Sprint("Proposal ", i)}) })
-	client := api.Direct(api.New(a.node, words.English, api.Process{}))
-	answers(b, client, "status", list, api.StatusRoute, api.StatusRequest{})
-	answers(b, client, "proposals", proposals, api.ProposalsRoute, api.ProposalsRequest{})
-	answers(b, client, "listings", listings, api.ListingsRoute, api.ListingsRequest{})
-	answers(b, client, "payments", list, api.PaymentsRoute, api.PaymentsRequest{})
+	client := api.Direct(allapi.New(a.node, words.English, api.Process{}))
+	answers(b, client, "status", list, allapi.StatusRoute, allapi.StatusRequest{})
+	answers(b, client, "proposals", proposals, decideapi.ProposalsRoute, decideapi.ProposalsRequest{})
+	answers(b, client, "listings", listings, marketapi.ListingsRoute, marketapi.ListingsRequest{})
+	answers(b, client, "payments", list, booksapi.PaymentsRoute, booksapi.PaymentsRequest{})
 	b.print("answer status after a record", list, "ms",
-		timeQuery(b, client, api.StatusRoute, api.StatusRequest{}, func() {
+		timeQuery(b, client, allapi.StatusRoute, allapi.StatusRequest{}, func() {
 			a.does(payments.Pay{Who: "treasury", Amount: "0.01"})
 		}), nil)
 	b.window(a, list)
@@ -654,8 +658,9 @@ func child(args []string) error {
 			return err
 		}
 		p.online()
-		client := api.Direct(api.New(p.node, words.English, api.Process{}))
-		if page, err := api.Call(ctx, client, api.ListingsRoute, api.ListingsRequest{}); len(page.Listings) == 0 {
+		client := api.Direct(allapi.New(p.node, words.English, api.Process{}))
+		if page, err := api.Call(ctx, client, marketapi.ListingsRoute,
+			marketapi.ListingsRequest{}); len(page.Listings) == 0 {
 			return fmt.Errorf("there are no listings: %w", err)
 		}
 		p.close()

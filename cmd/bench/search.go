@@ -6,6 +6,8 @@ import (
 
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/words"
 )
 
@@ -22,17 +24,17 @@ func (b *bench) search() {
 	a, err := openPeer(a.dir)
 	check(err)
 	defer a.close()
-	client := api.Direct(api.New(a.node, words.English, api.Process{}))
-	rare := api.ListingsRequest{Search: "777"}
-	b.print("search for a rare word", n, "ms", timeQuery(b, client, api.ListingsRoute, rare, func() {}), nil)
+	client := api.Direct(allapi.New(a.node, words.English, api.Process{}))
+	rare := marketapi.ListingsRequest{Search: "777"}
+	b.print("search for a rare word", n, "ms", timeQuery(b, client, marketapi.ListingsRoute, rare, func() {}), nil)
 	b.print("search for a word in every listing", n, "ms",
-		timeQuery(b, client, api.ListingsRoute, api.ListingsRequest{Search: "bread"}, func() {}), nil)
+		timeQuery(b, client, marketapi.ListingsRoute, marketapi.ListingsRequest{Search: "bread"}, func() {}), nil)
 	var took []float64
 	for range 20 {
 		began := time.Now()
 		check(a.node.Read(b.ctx, func(v *view.View) {
-			_, err := api.NewPresenter(v,
-				words.Speaker{Language: words.English}).Storefront(api.StorefrontRequest{ListingsRequest: rare})
+			_, err := marketapi.PresentStorefront(api.NewPresenter(v,
+				words.Speaker{Language: words.English}), marketapi.StorefrontRequest{ListingsRequest: rare})
 			check(err)
 		}))
 		took = append(took, millis(began))

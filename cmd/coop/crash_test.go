@@ -34,6 +34,9 @@ import (
 	"coop/node/store"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 )
 
 // testDir runs the program on data folders in one directory. Its path is short, because a data folder
@@ -96,7 +99,7 @@ func (h testDir) mustRun(home string, args ...string) string {
 	return out
 }
 
-func (h testDir) status(home string) (s api.Status) {
+func (h testDir) status(home string) (s allapi.Status) {
 	h.t.Helper()
 	if err := json.Unmarshal([]byte(h.mustRun(home, "status", "--full", "--json")), &s); err != nil {
 		h.t.Fatal(err)
@@ -208,7 +211,7 @@ func TestTypedAddressIsRemembered(t *testing.T) {
 // waitForSameState waits until two nodes show the same state.
 func (h testDir) waitForSameState(a, b string) {
 	h.t.Helper()
-	var sa, sb api.Status
+	var sa, sb allapi.Status
 	defer func() {
 		if h.t.Failed() {
 			h.t.Logf("%s %d %+v %v\n%s %d %+v %v", a, sa.Records, sa.Peers, sa.Events, b, sb.Records, sb.Peers, sb.Events)
@@ -237,8 +240,8 @@ func (k *ackedIDs) write(c *api.Client, worker int) {
 		case i%4 == 1:
 			made, err = c.Do(ctx, market.Comment{About: about.String(), Text: "Still warm"})
 		case i%8 == 6:
-			var invite api.InviteResponse
-			invite, err = api.Call(ctx, c, api.InviteRoute, api.InviteRequest{Uses: 1})
+			var invite peopleapi.InviteResponse
+			invite, err = api.Call(ctx, c, peopleapi.InviteRoute, peopleapi.InviteRequest{Uses: 1})
 			made.ID = invite.ID
 		default:
 			made, err = c.Do(ctx, offerCommand(fmt.Sprintf("Bread of oven %d", worker)))
@@ -346,7 +349,7 @@ func (h testDir) testPaidOnce() {
 // wantAcknowledged checks that a node has everything it acknowledged, and reports no fault.
 func (h testDir) wantAcknowledged(home string, k *ackedIDs) {
 	h.t.Helper()
-	var log api.LogResponse
+	var log computerapi.LogResponse
 	if err := json.Unmarshal([]byte(h.mustRun(home, "log", "--json")), &log); err != nil {
 		h.t.Fatal(err)
 	}

@@ -20,7 +20,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/decideapi"
 	"coop/ui/words"
 )
 
@@ -140,7 +142,7 @@ func (d *demo) read(home string, v any, args ...string) {
 	}
 }
 
-func (d *demo) status(home string) (s api.Status) {
+func (d *demo) status(home string) (s allapi.Status) {
 	d.read(home, &s, "status", "--full")
 	return s
 }
@@ -210,7 +212,7 @@ func terminate(p *os.Process) error {
 func (d *demo) connect(from, to string) {
 	d.run(from, "sync", d.status(to).Addrs[0])
 	d.until(from+" and "+to+" to connect", func() bool {
-		return slices.ContainsFunc(d.status(from).Peers, func(p api.Peer) bool { return p.Live })
+		return slices.ContainsFunc(d.status(from).Peers, func(p computerapi.Peer) bool { return p.Live })
 	})
 }
 
@@ -245,7 +247,7 @@ func (d *demo) vote(id string, homes ...string) {
 
 func (d *demo) awaitPassed(home, id string) {
 	d.until("the decision", func() bool {
-		var p api.Proposal
+		var p decideapi.Proposal
 		d.read(home, &p, "proposal", "show", id)
 		return p.Status == "passed"
 	})

@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/books"
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // priceList is the price list of a small food co-op: facts from the sample data
@@ -129,7 +129,7 @@ func (d *demo) plan(byAna, byBo bool) string {
 
 // showDraft prints a draft as one node has it, which must be want.
 func (d *demo) showDraft(home, id, want string) {
-	var draft api.Draft
+	var draft decideapi.Draft
 	d.read(home, &draft, "proposal", "show", id)
 	text := strings.TrimSpace(draft.Text)
 	if text != want {

@@ -14,6 +14,7 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 const tickedBox = `name="keep-running" value="1" checked`
@@ -33,7 +34,7 @@ func (u *desktopUser) awaitReminders(folders ...string) {
 
 func (u *desktopUser) hasReminders(folder string) bool {
 	u.t.Helper()
-	settings, err := api.Call(u.t.Context(), u.client(folder), api.RemindersRoute, api.Nothing{})
+	settings, err := api.Call(u.t.Context(), u.client(folder), computerapi.RemindersRoute, api.Nothing{})
 	check(u.t, err)
 	return settings.Desktop
 }

@@ -11,6 +11,8 @@ import (
 	"coop/internal/lab/tier"
 	"coop/sync/fromhome/dht"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 )
 
 // homeLab is an internet with a DHT, and a hall in which Ana has created a co-op.
@@ -64,8 +66,8 @@ func (l *homeLab) goHome(c *onlineComputer, traits ...internet.Trait) *internet.
 func (c *onlineComputer) awaitPeer(name, part string) {
 	c.t.Helper()
 	c.await(name+" at "+part, func(client *api.Client) bool {
-		s, _ := api.Call(c.t.Context(), client, api.StatusRoute, api.StatusRequest{})
-		return slices.ContainsFunc(s.Peers, func(p api.Peer) bool {
+		s, _ := api.Call(c.t.Context(), client, allapi.StatusRoute, allapi.StatusRequest{})
+		return slices.ContainsFunc(s.Peers, func(p computerapi.Peer) bool {
 			return p.Live && p.Member.Name == name && strings.Contains(p.Addr, part)
 		})
 	})
@@ -75,7 +77,7 @@ func (c *onlineComputer) awaitPeer(name, part string) {
 func (c *onlineComputer) awaitFromHome(code string) {
 	c.t.Helper()
 	c.await(code, func(client *api.Client) bool {
-		s, _ := api.Call(c.t.Context(), client, api.FromHomeRoute, api.Nothing{})
+		s, _ := api.Call(c.t.Context(), client, computerapi.FromHomeRoute, api.Nothing{})
 		return slices.ContainsFunc([]*api.Check{s.Sync, s.Router}, func(c *api.Check) bool {
 			return c != nil && c.Says.Code == code
 		})
@@ -209,7 +211,7 @@ func TestNobodyWaitsWithoutBeingToldWhy(t *testing.T) {
 		c := l.computerAt(l.Router())
 		c.Start(c.coop(message, l.withDHT(append([]string{"join", "-", "--as", "Bo"}, flags...)...)...))
 		c.await(want, func(client *api.Client) bool {
-			s, _ := api.Call(t.Context(), client, api.StatusRoute, api.StatusRequest{})
+			s, _ := api.Call(t.Context(), client, allapi.StatusRoute, allapi.StatusRequest{})
 			return s.Joining != nil && s.Joining.Code == want
 		})
 	}

@@ -9,6 +9,7 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // TestLastReleaseIsMetFromHome has a computer with the last release join by email, and return at another address.
@@ -59,7 +60,7 @@ func TestLastReleaseSyncsWithMembersAtHome(t *testing.T) {
 	awaitAgreement(ana, bo, old)
 	bo.awaitOutput("Eggs", "listing", "list")
 	wantNoOutsider(t, atOld)
-	status, err := api.Call(t.Context(), api.Dial(keys.Socket(old.home)), api.StatusRoute, api.StatusRequest{})
+	status, err := api.Call(t.Context(), api.Dial(keys.Socket(old.home)), allapi.StatusRoute, allapi.StatusRequest{})
 	if err != nil || slices.ContainsFunc(status.Events, func(e api.Event) bool { return e.Trouble }) {
 		t.Errorf("the release reports %+v, %v", status.Events, err)
 	}

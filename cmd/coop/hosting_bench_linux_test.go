@@ -29,6 +29,8 @@ import (
 	"coop/sync/replica"
 	"coop/sync/wire"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/peopleapi"
 )
 
 // BenchmarkTargetAlwaysOn reports the peak memory of a node while 300 devices join it and stay connected, half over
@@ -39,7 +41,7 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 	client := api.Dial(keys.Socket(home))
 	var all []*lightDevice
 	awaitAll := func() {
-		want := orPanic(api.Call(b.Context(), client, api.StatusRoute, api.StatusRequest{})).Records
+		want := orPanic(api.Call(b.Context(), client, allapi.StatusRoute, allapi.StatusRequest{})).Records
 		for i, d := range all {
 			if _, ok := timeUntil(5*time.Minute, func() bool { return d.holds(want) }); !ok {
 				b.Fatalf("device %d has not caught up", i)
@@ -47,7 +49,7 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 		}
 	}
 	for len(all) < devices {
-		invited := orPanic(api.Call(b.Context(), client, api.InviteRoute, api.InviteRequest{Uses: batch}))
+		invited := orPanic(api.Call(b.Context(), client, peopleapi.InviteRoute, peopleapi.InviteRequest{Uses: batch}))
 		invite := orPanic(member.ParseInvite(invited.Code))
 		for i := range batch {
 			all = append(all, joinLightly(b, invite, len(all), invite.Addrs[2*(i%2)]))
@@ -65,7 +67,7 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 		orPanic(exec.Command("coop", "--home", home, "listing", "add", "--offer", "--title", fmt.Sprint("Eggs ", i)).Output())
 		awaitAll()
 	}
-	if peers := orPanic(api.Call(b.Context(), client, api.StatusRoute, api.StatusRequest{})).Peers; len(peers) != devices {
+	if peers := orPanic(api.Call(b.Context(), client, allapi.StatusRoute, allapi.StatusRequest{})).Peers; len(peers) != devices {
 		b.Errorf("%d devices are connected", len(peers))
 	}
 	reportPeakMemory(b, pid, targetMB)

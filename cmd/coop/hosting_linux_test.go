@@ -19,6 +19,8 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 )
 
 const hostName = "coop.test"
@@ -98,21 +100,21 @@ func (c *onlineComputer) awaitOutput(want string, args ...string) {
 // awaitHost waits for a session with the always-on node at an address that contains part.
 func (c *onlineComputer) awaitHost(part string) {
 	c.t.Helper()
-	c.awaitHostSession("the node at "+part, func(p api.Peer) bool { return strings.Contains(p.Addr, part) })
+	c.awaitHostSession("the node at "+part, func(p computerapi.Peer) bool { return strings.Contains(p.Addr, part) })
 }
 
 // awaitHostAfter waits for a message from the always-on node that arrives after it has moved, and so comes from its new
 // address. The session's own address cannot tell: over HTTPS it has only the name, before and after.
 func (c *onlineComputer) awaitHostAfter(moved time.Time) {
 	c.t.Helper()
-	c.awaitHostSession("the node at its new address", func(p api.Peer) bool { return p.Heard.After(moved) })
+	c.awaitHostSession("the node at its new address", func(p computerapi.Peer) bool { return p.Heard.After(moved) })
 }
 
-func (c *onlineComputer) awaitHostSession(what string, matches func(api.Peer) bool) {
+func (c *onlineComputer) awaitHostSession(what string, matches func(computerapi.Peer) bool) {
 	c.t.Helper()
 	c.await(what, func(client *api.Client) bool {
-		s, _ := api.Call(c.t.Context(), client, api.StatusRoute, api.StatusRequest{})
-		return slices.ContainsFunc(s.Peers, func(p api.Peer) bool {
+		s, _ := api.Call(c.t.Context(), client, allapi.StatusRoute, allapi.StatusRequest{})
+		return slices.ContainsFunc(s.Peers, func(p computerapi.Peer) bool {
 			return p.Live && p.Member.Name == hostName && matches(p)
 		})
 	})
@@ -124,7 +126,7 @@ func awaitAgreement(all ...*onlineComputer) {
 	all[0].await("the same confirmed state", func(*api.Client) bool {
 		digests := map[string]bool{}
 		for _, c := range all {
-			s, err := api.Call(c.t.Context(), api.Dial(keys.Socket(c.home)), api.StatusRoute, api.StatusRequest{Full: true})
+			s, err := api.Call(c.t.Context(), api.Dial(keys.Socket(c.home)), allapi.StatusRoute, allapi.StatusRequest{Full: true})
 			if err != nil || s.Full == nil || s.Provisional > 0 {
 				return false
 			}

@@ -20,6 +20,7 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // testLAN is a set of hosts in network namespaces, joined by a switch and cut off from everything else.
@@ -156,9 +157,9 @@ func (l *testLAN) startNode(i int, flags ...string) (stop func()) {
 }
 
 // status queries a node over its socket. Starting a process would distort the measured times.
-func (l *testLAN) status(i int) api.Status {
+func (l *testLAN) status(i int) allapi.Status {
 	l.t.Helper()
-	s, err := api.Call(context.Background(), api.Dial(keys.Socket(l.home(i))), api.StatusRoute, api.StatusRequest{})
+	s, err := api.Call(context.Background(), api.Dial(keys.Socket(l.home(i))), allapi.StatusRoute, allapi.StatusRequest{})
 	if err != nil {
 		l.t.Fatalf("host %d: status: %v", i, err)
 	}
@@ -364,7 +365,7 @@ func TestPartitionedHalvesConverge(t *testing.T) {
 		return func() bool {
 			digests := map[string]bool{}
 			for i := from; i < to; i++ {
-				s, err := api.Call(t.Context(), api.Dial(keys.Socket(l.home(i))), api.StatusRoute, api.StatusRequest{Full: true})
+				s, err := api.Call(t.Context(), api.Dial(keys.Socket(l.home(i))), allapi.StatusRoute, allapi.StatusRequest{Full: true})
 				if err != nil || s.Full == nil {
 					return false
 				}

@@ -17,7 +17,7 @@ import (
 
 	coop "coop/cmd/coop"
 	"coop/internal/lab/tier"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // tableRows returns the headings and the rows of the Markdown tables whose first heading is given.
@@ -94,7 +94,7 @@ func TestTasksTableMatchesProgram(t *testing.T) {
 }
 
 // bylawsOfNewCoop creates a co-op and returns its bylaws.
-func bylawsOfNewCoop(t *testing.T, flags ...string) (bylaws api.BylawsResponse) {
+func bylawsOfNewCoop(t *testing.T, flags ...string) (bylaws decideapi.BylawsResponse) {
 	t.Helper()
 	home := shortDir(t)
 	found := append([]string{"create", "--name", "Willow Street", "--as", "Ana"}, flags...)

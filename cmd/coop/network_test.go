@@ -13,6 +13,8 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/networkapi"
 )
 
 // TestKilledDelegatesPayOnce kills the programs of two co-ops' delegates while payments are at every step.
@@ -26,7 +28,7 @@ func TestKilledDelegatesPayOnce(t *testing.T) {
 		running[bank] = h.startNode(bank + "/home")
 		h.connectNodes(bank+"/bo", bank+"/home")
 		h.waitUntil("the network opens", func() bool {
-			_, err := api.Call(t.Context(), h.client(bank+"/ring"), api.StatusRoute, api.StatusRequest{})
+			_, err := api.Call(t.Context(), h.client(bank+"/ring"), allapi.StatusRoute, allapi.StatusRequest{})
 			return err == nil
 		})
 	}
@@ -61,7 +63,7 @@ func TestKilledDelegatesPayOnce(t *testing.T) {
 	}
 	h.waitForSameState("Valley/bo", "Valley/home")
 	h.waitUntil("nothing is on its way", func() bool {
-		isOpen := func(p api.NetworkPayment) bool { return p.Status == "on-its-way" }
+		isOpen := func(p networkapi.NetworkPayment) bool { return p.Status == "on-its-way" }
 		return !slices.ContainsFunc(h.network("Valley/home").Payments, isOpen)
 	})
 	for bank, want := range map[string]string{"Valley": fmt.Sprintf("-0.%02d", paid), "Hill": fmt.Sprintf("0.%02d", paid)} {
@@ -96,9 +98,9 @@ func (h testDir) foundNetwork(banks []string) {
 	}
 }
 
-func (h testDir) network(home string) api.NetworkResponse {
+func (h testDir) network(home string) networkapi.NetworkResponse {
 	h.t.Helper()
-	a, err := api.Call(h.t.Context(), h.client(home), api.NetworkRoute, api.WhoRequest{})
+	a, err := api.Call(h.t.Context(), h.client(home), networkapi.NetworkRoute, api.WhoRequest{})
 	if err != nil {
 		h.t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"coop/internal/lab/tier"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // wantQuoted checks that out has the result that an example quotes. An ellipsis stands for a date.
@@ -68,7 +68,7 @@ func TestDecidingGuideElectionMatchesRecount(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantQuoted(t, example, s.run("Ana", command))
-	var count api.Recount
+	var count decideapi.Recount
 	if err := json.Unmarshal([]byte(s.run("Ana", command+" --json")), &count); err != nil || len(count.Stages) != 3 {
 		t.Fatalf("the count is %+v, %v", count, err)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"coop/internal/lab/machine"
 	"coop/internal/lab/tier"
-	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // router does NAT, and drops unsolicited packets.
@@ -47,7 +47,7 @@ func newInternet(t *testing.T, ports string) *testLAN {
 
 // hasSessionWith reports whether a host has a session with a person, relayed or direct.
 func (l *testLAN) hasSessionWith(i int, name string, relayed bool) bool {
-	return slices.ContainsFunc(l.status(i).Peers, func(p api.Peer) bool {
+	return slices.ContainsFunc(l.status(i).Peers, func(p computerapi.Peer) bool {
 		return p.Live && p.Member.Name == name && strings.Contains(p.Addr, "p2p-circuit") == relayed
 	})
 }

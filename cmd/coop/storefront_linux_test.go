@@ -34,6 +34,10 @@ import (
 	"coop/node/service/sales"
 	"coop/sync/p2p"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 )
 
 const shopName = "shop.localhost"
@@ -120,7 +124,7 @@ func TestHostedStorefrontServesOnlyTheShop(t *testing.T) {
 	s := startShop(t)
 	var picture bytes.Buffer
 	orPanic(0, png.Encode(&picture, image.NewGray(image.Rect(0, 0, 600, 400))))
-	photo := orPanic(api.Call(t.Context(), s.client, api.AddPhotoRoute, api.AddPhotoRequest{Picture: picture.Bytes()}))
+	photo := orPanic(api.Call(t.Context(), s.client, marketapi.AddPhotoRoute, marketapi.AddPhotoRequest{Picture: picture.Bytes()}))
 	bread, decision := s.offer("Bread", "bakery", photo.Name), s.decide("storefront:about=yes,bylaws=yes,totals=yes")
 	s.offer("Unpublished", "bakery")
 	s.do(sales.PublishListings{Listings: []string{bread}})
@@ -130,7 +134,7 @@ func TestHostedStorefrontServesOnlyTheShop(t *testing.T) {
 	s.await("/", ".jpg")
 
 	get := s.visitor(0)
-	ana := orPanic(api.Call(t.Context(), s.client, api.StorefrontRoute, api.Nothing{})).Host.ID.String()
+	ana := orPanic(api.Call(t.Context(), s.client, ordersapi.StorefrontRoute, api.Nothing{})).Host.ID.String()
 	for _, file := range orPanic(filepath.Glob(s.build() + "/?*.*")) {
 		status, served := get(shopName + "/" + filepath.Base(file))
 		for _, private := range []string{"Ana", "Unpublished", ana[:8], bread[:8], decision[:8]} {
@@ -147,7 +151,7 @@ func TestHostedStorefrontServesOnlyTheShop(t *testing.T) {
 			t.Errorf("%s has the status %d, want %d", url, status, want)
 		}
 	}
-	key := orPanic(api.Call(t.Context(), s.client, api.ProductsRoute, api.ProductsRequest{})).Products[0].Key
+	key := orPanic(api.Call(t.Context(), s.client, ordersapi.ProductsRoute, ordersapi.ProductsRequest{})).Products[0].Key
 	order := map[string][]string{"q-" + key: {"1"}, "name": {"Zoe"}, "contact": {"zoe@example.org"}}
 	response := orPanic(s.browser(0).PostForm("https://"+shopName+"/order", order))
 	if response.Body.Close(); response.StatusCode != http.StatusServiceUnavailable {
@@ -169,7 +173,7 @@ func startLargeShop(b *testing.B) (s hostedShop, paths []string) {
 		s.do(sales.PublishListings{Listings: some})
 	}
 	s.await("/sitemap.xml", "page-42-index")
-	for _, p := range orPanic(api.Call(b.Context(), s.client, api.PublicSiteRoute, api.Nothing{})).Products {
+	for _, p := range orPanic(api.Call(b.Context(), s.client, ordersapi.PublicSiteRoute, api.Nothing{})).Products {
 		paths = append(paths, "/product-"+p.Key+".html")
 	}
 	if len(paths) != products {
@@ -200,13 +204,13 @@ func BenchmarkTargetStorefrontBuild(b *testing.B) {
 func BenchmarkTargetStorefrontServe(b *testing.B) {
 	const visitors, pagesEach, targetRate = 32, 1500, 2000
 	s, paths := startLargeShop(b)
-	invite := orPanic(member.ParseInvite(orPanic(api.Call(b.Context(), s.client, api.InviteRoute, api.InviteRequest{Uses: 1})).Code))
+	invite := orPanic(member.ParseInvite(orPanic(api.Call(b.Context(), s.client, peopleapi.InviteRoute, peopleapi.InviteRequest{Uses: 1})).Code))
 	quic := slices.IndexFunc(invite.Addrs, func(addr string) bool { return strings.Contains(addr, "quic") })
 	device := joinLightly(b, invite, 0, invite.Addrs[quic])
 	publish := func(limit time.Duration) time.Duration {
 		began := time.Now()
 		s.do(sales.PublishListings{Listings: []string{s.offer("Eggs", "farm")}})
-		want := orPanic(api.Call(b.Context(), s.client, api.StatusRoute, api.StatusRequest{})).Records
+		want := orPanic(api.Call(b.Context(), s.client, allapi.StatusRoute, allapi.StatusRequest{})).Records
 		if _, ok := timeUntil(limit, func() bool { return device.holds(want) }); !ok {
 			b.Error("the member has not caught up")
 		}

@@ -21,6 +21,10 @@ import (
 	"coop/node/files"
 	"coop/node/keys"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 )
 
 var onLoopback = []string{"--listen", "127.0.0.1:0", "--no-mdns", "--wait", "60s"}
@@ -72,14 +76,14 @@ func wantRows(t *testing.T, what string, got, want []string) {
 	}
 }
 
-func wantBalances(t *testing.T, got []api.Balance, old format0Ledger) {
+func wantBalances(t *testing.T, got []booksapi.Balance, old format0Ledger) {
 	t.Helper()
 	var want []string
 	for _, b := range old.Balances {
 		want = append(want, fmt.Sprintf("%#v", []any{b.Who, b.Unit, b.Balance, b.Reserved, b.Limit}))
 	}
 	slices.Sort(want)
-	wantRows(t, "balances", rows(got, func(b api.Balance) []any {
+	wantRows(t, "balances", rows(got, func(b booksapi.Balance) []any {
 		return []any{b.Who.Name, b.Unit, b.Balance, b.Reserved, b.Limit}
 	}), want)
 }
@@ -99,7 +103,7 @@ func wantPayments(t *testing.T, got []api.Payment, old format0Ledger, only strin
 	}), want)
 }
 
-func wantProposal(t *testing.T, got api.Proposal, old format0Proposal) {
+func wantProposal(t *testing.T, got decideapi.Proposal, old format0Proposal) {
 	t.Helper()
 	have := []string{fmt.Sprint(got.Title, got.Text, got.Rule, got.Status, got.Author.Name, got.Needed, got.Yes, got.No)}
 	want := []string{fmt.Sprint(old.Title, old.Text, old.Rule, old.Status, old.Author, old.Needed, old.Yes, old.No)}
@@ -122,9 +126,9 @@ func wantComments(t *testing.T, got []api.Comment, want []format0Comment) {
 }
 
 // wantListings compares the listings whose status contains only.
-func wantListings(h testDir, got []api.Listing, only string) {
+func wantListings(h testDir, got []marketapi.Listing, only string) {
 	h.t.Helper()
-	wantRows(h.t, "listings", rows(got, func(l api.Listing) []any {
+	wantRows(h.t, "listings", rows(got, func(l marketapi.Listing) []any {
 		return []any{l.Kind, l.Status, l.Title, l.Text, l.Category, l.Price, l.Owner.Name, fmt.Sprint(l.Tags)}
 	}), rows(readAnswer[struct{ Listings []format0Listing }](h, "listings").Listings, func(l format0Listing) []any {
 		if !strings.Contains(l.Status, only) {
@@ -137,7 +141,7 @@ func wantListings(h testDir, got []api.Listing, only string) {
 // wantHistory compares a folder's imported history with everything that the old program showed.
 func wantHistory(h testDir, home string) {
 	t := h.t
-	past, books := decodeOutput[api.PastResponse](h, home, "past", "show", "Willow Street"), readAnswer[format0Ledger](h, "ledger")
+	past, books := decodeOutput[allapi.PastResponse](h, home, "past", "show", "Willow Street"), readAnswer[format0Ledger](h, "ledger")
 	wantBalances(t, past.Books.Accounts.Balances, books)
 	wantPayments(t, past.Books.Payments, books, "")
 	wantListings(h, past.Listings, "")
@@ -150,7 +154,7 @@ func wantHistory(h testDir, home string) {
 		wantProposal(t, p, want)
 		wantComments(t, p.Comments, want.Comments)
 	}
-	bread := past.Listings[slices.IndexFunc(past.Listings, func(l api.Listing) bool { return l.Title == "Brown bread" })]
+	bread := past.Listings[slices.IndexFunc(past.Listings, func(l marketapi.Listing) bool { return l.Title == "Brown bread" })]
 	wantComments(t, bread.Comments, readAnswer[format0Listing](h, "listing-"+bread.ID.String()).Comments)
 }
 
@@ -196,12 +200,12 @@ func TestUpgradeKeepsReleasesAnswers(t *testing.T) {
 	}
 	wantHistory(h, "ana")
 	now := decodeOutput[struct {
-		Balances []api.Balance
-		Budgets  []api.Budget
+		Balances []booksapi.Balance
+		Budgets  []booksapi.Budget
 	}](h, "cleo", "ledger")
 	wantBalances(t, now.Balances, books)
 	wantPayments(t, decodeOutput[struct{ Payments []api.Payment }](h, "cleo", "ledger", "payments").Payments, books, "pending")
-	wantRows(t, "budgets", rows(now.Budgets, func(b api.Budget) []any {
+	wantRows(t, "budgets", rows(now.Budgets, func(b booksapi.Budget) []any {
 		return []any{fmt.Sprintln(b.To.Name, b.Left, b.Unit, b.Next, b.Parts, b.Days)}
 	}), []string{fmt.Sprintf("%#v", []any{"Cleo 90.00 euro 30.00 3 30\n"})})
 	type people struct {
@@ -213,19 +217,19 @@ func TestUpgradeKeepsReleasesAnswers(t *testing.T) {
 	}
 	wantRows(t, "people", []string{fmt.Sprint(decodeOutput[people](h, "bo", "member", "list"))},
 		[]string{fmt.Sprint(readAnswer[people](h, "members"))})
-	wantListings(h, decodeOutput[api.ListingsResponse](h, "bo", "listing", "list", "--all").Listings, "open")
+	wantListings(h, decodeOutput[marketapi.ListingsResponse](h, "bo", "listing", "list", "--all").Listings, "open")
 	list := decodeOutput[struct {
-		Proposals []api.Proposal
-		Drafts    []api.Draft
+		Proposals []decideapi.Proposal
+		Drafts    []decideapi.Draft
 	}](h, "bo", "proposal", "list")
-	open := slices.DeleteFunc(list.Proposals, func(p api.Proposal) bool { return p.Status != "open" })
+	open := slices.DeleteFunc(list.Proposals, func(p decideapi.Proposal) bool { return p.Status != "open" })
 	if len(open) != 1 || len(list.Drafts) != 1 {
 		t.Fatalf("open proposals are %+v and drafts %+v, want one of each", open, list.Drafts)
 	}
 	was := old.Proposals[slices.IndexFunc(old.Proposals, func(p format0Proposal) bool { return p.Status == "open" })]
-	wantProposal(t, decodeOutput[api.Proposal](h, "ana", "proposal", "show", open[0].ID.String()),
+	wantProposal(t, decodeOutput[decideapi.Proposal](h, "ana", "proposal", "show", open[0].ID.String()),
 		readAnswer[format0Proposal](h, "proposal-"+was.ID))
-	if d := decodeOutput[api.Draft](h, "bo", "proposal", "show", list.Drafts[0].ID.String()); d.Text != old.Drafts[0].Text {
+	if d := decodeOutput[decideapi.Draft](h, "bo", "proposal", "show", list.Drafts[0].ID.String()); d.Text != old.Drafts[0].Text {
 		t.Errorf("the draft says %q, want %q", d.Text, old.Drafts[0].Text)
 	}
 	for pattern, got := range map[string]string{
@@ -315,7 +319,7 @@ func TestOldExportsVerify(t *testing.T) {
 	tier.Long(t)
 	h := unpackFormat0(t)
 	for _, name := range []string{"ledger", "decision", "alone"} {
-		got := decodeOutput[api.Audited](h, "none", "verify", h.home(name+".evidence"))
+		got := decodeOutput[allapi.Audited](h, "none", "verify", h.home(name+".evidence"))
 		want := readAnswer[format0Audit](h, "verify-"+name)
 		wantRows(t, name, []string{fmt.Sprint(got.Coop.String(), got.Leader.String(), got.Records, got.Committed, got.Format0)},
 			[]string{fmt.Sprint(want.Coop, want.Leader, want.Records, want.Committed, true)})
@@ -333,7 +337,7 @@ func TestOldExportsVerify(t *testing.T) {
 	file, err := os.ReadFile(h.home("ledger.evidence"))
 	check(t, err)
 	for _, damaged := range [][]byte{file[:len(file)-1], flipBit(file)} {
-		if _, err := api.Audit(damaged); err == nil {
+		if _, err := allapi.Audit(damaged); err == nil {
 			t.Error("a damaged export verifies")
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"coop/internal/lab/browse"
 	"coop/internal/lab/tier"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 // typist is a person with a running node, and a browser that has a draft open in the editor.
@@ -176,9 +177,9 @@ func TestThreePeopleTypeThroughFaults(t *testing.T) {
 	}
 }
 
-func askForText(t *testing.T, c *api.Client, draft string) api.TextResponse {
+func askForText(t *testing.T, c *api.Client, draft string) marketapi.TextResponse {
 	t.Helper()
-	text, err := api.Call(t.Context(), c, api.TextRoute, api.TextRequest{ID: draft})
+	text, err := api.Call(t.Context(), c, marketapi.TextRoute, marketapi.TextRequest{ID: draft})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"coop/node/store"
 	"coop/sync/p2p"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web"
 	"coop/ui/words"
 )
@@ -96,7 +97,7 @@ func (a *app) startNode() (err error) {
 	process := api.Process{Remove: func() { a.removing.Store(true) }}
 	h := *a.current.Load()
 	h.ui.Attach(a.node, process)
-	h.api = api.New(a.node, words.English, process)
+	h.api = allapi.New(a.node, words.English, process)
 	a.current.Store(&h)
 	shell.Call("opened")
 	return nil

@@ -16,6 +16,8 @@ import (
 	"coop/node/service/orders"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 )
 
 // showToCamera writes a video of a QR code, which Chromium reads whenever a page turns the camera on.
@@ -44,7 +46,7 @@ func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	proposal := s.do(decide.OpenProposal{Title: "The app", Effects: []string{"bylaw:app-address=" + host.url}})
 	s.do(decide.Vote{Proposal: proposal.ID.String(), Option: "yes"})
 	s.do(orders.StockShelf{Unit: "euro", Items: []orders.ShelfItem{{Code: "oil", Name: "Olive oil", Price: "8.90", Add: "6"}}})
-	showToCamera(t, video, ask(t, s.Client(), api.InviteRoute, api.InviteRequest{Device: true}).AppLink)
+	showToCamera(t, video, ask(t, s.Client(), peopleapi.InviteRoute, peopleapi.InviteRequest{Device: true}).AppLink)
 	p := newPhone(t, host, chromedp.Flag("use-fake-device-for-media-stream", true),
 		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-file-for-fake-video-capture", video))
 
@@ -56,8 +58,8 @@ func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	p.press("Add this phone")
 	p.awaitTrue("the navigation", `!!page.querySelector('#nav')`)
 	p.eventually("the shop to know that it is a phone", func() bool {
-		devices := ask(t, s.Client(), api.DevicesRoute, api.Nothing{}).Devices
-		return slices.ContainsFunc(devices, func(d api.Device) bool { return d.Phone && d.Name == "phone" })
+		devices := ask(t, s.Client(), computerapi.DevicesRoute, api.Nothing{}).Devices
+		return slices.ContainsFunc(devices, func(d peopleapi.Device) bool { return d.Phone && d.Name == "phone" })
 	})
 
 	var label string

@@ -7,7 +7,7 @@ import (
 
 	"coop/internal/lab/tier"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 // watchConnections makes the shell list its WebRTC connections in globalThis.connections. While globalThis.stalled is
@@ -83,7 +83,7 @@ func TestPhoneReconnects(t *testing.T) {
 
 	// A newer poster gives the new address, which the phone then remembers.
 	shop.move()
-	bo.launch(shop.invite(api.InviteRequest{Uses: 20, Asks: true}))
+	bo.launch(shop.invite(peopleapi.InviteRequest{Uses: 20, Asks: true}))
 	bo.await("only to find your co-op")
 	bo.run(`page.querySelector('main form.box button').click()`) // by its label, "Connecting…" would match first
 	bo.await("Connected to your co-op.")

@@ -20,7 +20,8 @@ import (
 	"golang.org/x/sys/unix"
 
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/peopleapi"
 )
 
 var firefoxPath = flag.String("firefox", "", "run TestAppWorksInFirefox with this `program`, such as firefox-esr")
@@ -37,7 +38,7 @@ func TestAppWorksInFirefox(t *testing.T) {
 	shop.do(decide.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."})
 
 	f := startFirefox(t, radio, profile)
-	f.call("WebDriver:Navigate", map[string]any{"url": url + "#" + shop.invite(api.InviteRequest{})})
+	f.call("WebDriver:Navigate", map[string]any{"url": url + "#" + shop.invite(peopleapi.InviteRequest{})})
 	f.await(`page.readyState === 'complete' && (page.querySelector('[name=as]').value = 'Bo')`)
 	radio.setInternet(false)
 	f.await(`page.querySelector('[name=as]').form.requestSubmit() ?? true`)
@@ -60,7 +61,7 @@ func TestAppWorksInFirefox(t *testing.T) {
 	f.await(`page.title.includes('Willow')`)
 	f.visit("/offers")
 	f.await(`page.location.pathname === '/offers' && page.body.innerText.includes('Plums')`)
-	if listings := ask(t, shop.Client(), api.ListingsRoute, api.ListingsRequest{}).Listings; len(listings) != 1 {
+	if listings := ask(t, shop.Client(), marketapi.ListingsRoute, marketapi.ListingsRequest{}).Listings; len(listings) != 1 {
 		t.Errorf("the shop has the listings %+v", listings)
 	}
 	if *shots != "" {

@@ -30,6 +30,11 @@ import (
 	"coop/sync/fromhome/phoneaddr"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 )
 
 const appSite = "https://app.example.com/"
@@ -119,7 +124,7 @@ func (c *homeComputer) up() {
 	}
 	go io.Copy(io.Discard, out)
 	for deadline := time.Now().Add(*patience); ; time.Sleep(time.Second) {
-		status := ask(t, c.Client, api.FromHomeRoute, api.Nothing{})
+		status := ask(t, c.Client, computerapi.FromHomeRoute, api.Nothing{})
 		if status.Port == string(reach.PortOpened) {
 			return
 		}
@@ -164,9 +169,9 @@ func sentTo(c *internet.Capture, ips ...string) (n int) {
 func (p *phone) awaitPeer(name, ip string) {
 	p.t.Helper()
 	p.eventually(name+" at "+ip, func() bool {
-		status, _ := api.Call(p.t.Context(), p.client(), api.StatusRoute, api.StatusRequest{})
+		status, _ := api.Call(p.t.Context(), p.client(), allapi.StatusRoute, allapi.StatusRequest{})
 		time.Sleep(time.Second)
-		return slices.ContainsFunc(status.Peers, func(peer api.Peer) bool {
+		return slices.ContainsFunc(status.Peers, func(peer computerapi.Peer) bool {
 			return peer.Live && peer.Member != nil && peer.Member.Name == name && strings.Contains(peer.Addr, "/"+ip+"/")
 		})
 	})
@@ -181,7 +186,7 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	ana, cy := l.newComputer(internet.UPnP), l.newComputer(internet.NATPMP)
 	ana.run("create", "--name", "Willow", "--as", "Ana", "--unit", "euro", "--bylaw", "app-address="+appSite)
 	ana.up()
-	code := ask(t, ana.Client, api.InviteRoute, api.InviteRequest{Uses: 1}).Code
+	code := ask(t, ana.Client, peopleapi.InviteRoute, peopleapi.InviteRequest{Uses: 1}).Code
 	cy.run("join", code, "--as", "Cy", "--wait", "5m", "--from-home", "--dht", l.dhtNode)
 	cy.up()
 
@@ -213,9 +218,9 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 		t.Fatalf("with the switch off, the phone has sent %d packets to members' homes", n)
 	}
 	bo.press("Turn on sync from home")
-	var requests []api.Newcomer
+	var requests []peopleapi.Newcomer
 	bo.eventually("the join request", func() bool {
-		requests = ask(t, ana.Client, api.StatusRoute, api.StatusRequest{}).JoinRequests()
+		requests = ask(t, ana.Client, allapi.StatusRoute, allapi.StatusRequest{}).JoinRequests()
 		return len(requests) == 1
 	})
 	ana.do(people.Admit{Who: requests[0].Words})
@@ -227,14 +232,14 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	order := orders.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	ana.do(order)
-	week := ask(t, ana.Client, api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
+	week := ask(t, ana.Client, ordersapi.OrdersRoute, ordersapi.OrdersRequest{}).Orders[0].ID.String()
 	fridge := ana.do(decide.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."})
 	bo.await("Buy a fridge")
 	bo.visit("/orders/" + week)
 	bo.fill(`[name="n:flour"]`, "2")
 	bo.press("Save basket")
 	bo.eventually("the basket at Ana's", func() bool {
-		return len(ask(t, ana.Client, api.OrderRoute, api.OrderRequest{ID: week, Members: true}).Members) == 1
+		return len(ask(t, ana.Client, ordersapi.OrderRoute, ordersapi.OrderRequest{ID: week, Members: true}).Members) == 1
 	})
 
 	t.Log("Ana's address changes while the app is closed, and he votes through Cy")
@@ -250,13 +255,15 @@ func TestPhoneSyncsFromHome(t *testing.T) {
 	bo.awaitTrue("the choice", `page.querySelector('input[value=yes]').checked`)
 	bo.press("Submit vote")
 	hasVote := func(c *homeComputer) func() bool {
-		return func() bool { return len(ask(t, c.Client, api.ProposalRoute, api.IDRequest{ID: fridge}).Votes) == 1 }
+		return func() bool {
+			return len(ask(t, c.Client, decideapi.ProposalRoute, api.IDRequest{ID: fridge}).Votes) == 1
+		}
 	}
 	bo.eventually("the vote at Cy's", hasVote(cy))
 	bo.visit("/sync")
 	bo.await("1 of 2 people has your changes")
 	bo.screenshot("from-home-sync")
-	own, err := member.ParseInvite(ask(t, bo.client(), api.InviteRoute, api.InviteRequest{Device: true}).Code)
+	own, err := member.ParseInvite(ask(t, bo.client(), peopleapi.InviteRoute, peopleapi.InviteRequest{Device: true}).Code)
 	check(t, err)
 	if slices.ContainsFunc(own.Addrs, reach.IsPublic) || slices.ContainsFunc(own.Addrs, phoneaddr.Is) {
 		t.Errorf("the phone's own code names %q", own.Addrs)

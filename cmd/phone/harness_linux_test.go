@@ -25,6 +25,8 @@ import (
 
 	"coop/internal/lab/machine"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/peopleapi"
 )
 
 var (
@@ -141,7 +143,7 @@ func (p *phone) launch(code string) {
 // join installs the app and joins the shop's co-op as a guest, with an invitation that needs no approval.
 func (p *phone) join(s *shop, name string) {
 	p.t.Helper()
-	p.launch(s.invite(api.InviteRequest{}))
+	p.launch(s.invite(peopleapi.InviteRequest{}))
 	p.fill("[name=as]", name)
 	p.press("Ask to join")
 	p.awaitTrue("the navigation", `!!page.querySelector('#nav')`)
@@ -159,7 +161,7 @@ func (p *phone) dismissNotices() {
 func (p *phone) awaitSame(s *shop) {
 	p.t.Helper()
 	p.eventually("the same digest as the shop", func() bool {
-		status, err := api.Call(p.t.Context(), p.client(), api.StatusRoute, api.StatusRequest{Full: true})
+		status, err := api.Call(p.t.Context(), p.client(), allapi.StatusRoute, allapi.StatusRequest{Full: true})
 		return err == nil && status.Full != nil && status.Full.Digest == s.status().Full.Digest
 	})
 }

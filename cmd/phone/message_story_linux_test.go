@@ -6,7 +6,7 @@ import (
 
 	"coop/internal/lab/tier"
 	"coop/node/service/messages"
-	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 func TestPhoneTalksPrivatelyWithALaptop(t *testing.T) {
@@ -23,7 +23,7 @@ func TestPhoneTalksPrivatelyWithALaptop(t *testing.T) {
 	bo.fill("#text", "14 Alder Row")
 	bo.press("Send message")
 	bo.eventually("the answer on the laptop", func() bool {
-		all := ask(t, ana.Client(), api.MessagesRoute, api.MessagesRequest{}).Messages
-		return slices.ContainsFunc(all, func(m api.Message) bool { return m.Text == "14 Alder Row" })
+		all := ask(t, ana.Client(), peopleapi.MessagesRoute, peopleapi.MessagesRequest{}).Messages
+		return slices.ContainsFunc(all, func(m peopleapi.Message) bool { return m.Text == "14 Alder Row" })
 	})
 }

@@ -30,6 +30,10 @@ import (
 	"coop/node/service/orders"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 )
 
 var nativePath = flag.String("coop", "", "use this `file` instead of compiling the coop command")
@@ -52,7 +56,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	inSync := func(client *api.Client) {
 		t.Helper()
 		bo.eventually("the same digest as the node", func() bool {
-			return ask(t, client, api.StatusRoute, api.StatusRequest{Full: true}).Full.Digest == node.status().Full.Digest
+			return ask(t, client, allapi.StatusRoute, allapi.StatusRequest{Full: true}).Full.Digest == node.status().Full.Digest
 		})
 	}
 	nextEmail := func() mailtest.Received {
@@ -65,7 +69,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 		return got[0]
 	}
 
-	bo.launch(ask(t, ana.client, api.InviteRoute, api.InviteRequest{Uses: 20, Asks: true}).Code)
+	bo.launch(ask(t, ana.client, peopleapi.InviteRoute, peopleapi.InviteRequest{Uses: 20, Asks: true}).Code)
 	bo.fill("[name=as]", "Bo")
 	bo.press("Ask to join")
 	bo.eventually("the join request", func() bool { return len(ana.status().JoinRequests()) == 1 })
@@ -76,7 +80,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	order := orders.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	ana.do(order)
-	week := ask(t, ana.client, api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
+	week := ask(t, ana.client, ordersapi.OrdersRoute, ordersapi.OrdersRequest{}).Orders[0].ID.String()
 	inSync(ana.client)
 	ana.stop()
 
@@ -106,7 +110,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 	bo.kill()
 	ana.start("", "up", "--no-browser")
 	ana.await("Bo's basket in the order", func() bool {
-		baskets := ask(t, ana.client, api.OrderRoute, api.OrderRequest{ID: week, Members: true}).Members
+		baskets := ask(t, ana.client, ordersapi.OrderRoute, ordersapi.OrderRequest{ID: week, Members: true}).Members
 		return len(baskets) == 1 && baskets[0].Who.Name == "Bo" && baskets[0].Charge == "40.00"
 	})
 
@@ -136,7 +140,7 @@ func TestMemberOrdersFromHome(t *testing.T) {
 // supplies the subscription and delivers the message itself. With all topics off, the node sends none.
 func checkPushOnPhone(p *phone) {
 	p.t.Helper()
-	pushKey := ask(p.t, p.client(), api.SetRemindersRoute, api.SetRemindersRequest{Topics: &[]string{}}).PushKey
+	pushKey := ask(p.t, p.client(), computerapi.SetRemindersRoute, computerapi.SetRemindersRequest{Topics: &[]string{}}).PushKey
 	_, err := chromedp.Call(p.ctx, browser.SetPermission, browser.SetPermissionParams{
 		Permission: &browser.PermissionDescriptor{Name: "notifications"}, Setting: "granted", Origin: nodeOrigin})
 	check(p.t, err)
@@ -163,7 +167,7 @@ func checkPushOnPhone(p *phone) {
 			.some(n => n.title === 'Willow' && n.body === 'The order closes')`)
 	})
 	p.press("Stop reminding me")
-	if state := ask(p.t, p.client(), api.RemindersRoute, api.Nothing{}).Push.State; state != "off" {
+	if state := ask(p.t, p.client(), computerapi.RemindersRoute, api.Nothing{}).Push.State; state != "off" {
 		p.t.Errorf("push is %s", state)
 	}
 }
@@ -186,7 +190,7 @@ func newHostedCoop(t *testing.T, in *internet.Internet, flags ...string) (ana, n
 
 	ana.run("", "create", "--name", "Willow", "--as", "Ana", "--unit", "euro")
 	ana.start("", "up", "--no-browser")
-	node.start(ask(t, ana.client, api.InviteRoute, api.InviteRequest{Uses: 1}).Code,
+	node.start(ask(t, ana.client, peopleapi.InviteRoute, peopleapi.InviteRequest{Uses: 1}).Code,
 		append([]string{"host", nodeName, "--no-service", "--acme", internet.ACME, "--app", "--files", app}, flags...)...)
 	ana.do(decide.Vote{Proposal: ana.run("", "host", "add", nodeName, "--app", "--yes"), Option: "yes"})
 	node.await("the members' approval", func() bool { return node.status().Standing == "archive" })
@@ -249,7 +253,7 @@ func (n *nativeNode) start(input string, args ...string) {
 	n.t.Helper()
 	n.stop = n.Start(n.command(input, args...))
 	n.await("the start", func() bool {
-		_, err := api.Call(n.t.Context(), n.client, api.StatusRoute, api.StatusRequest{})
+		_, err := api.Call(n.t.Context(), n.client, allapi.StatusRoute, allapi.StatusRequest{})
 		return err == nil
 	})
 }
@@ -271,7 +275,7 @@ func (n *nativeNode) do(cmd command.Command) string {
 	return made.ID.String()
 }
 
-func (n *nativeNode) status() api.Status {
+func (n *nativeNode) status() allapi.Status {
 	n.t.Helper()
-	return ask(n.t, n.client, api.StatusRoute, api.StatusRequest{Full: true})
+	return ask(n.t, n.client, allapi.StatusRoute, allapi.StatusRequest{Full: true})
 }

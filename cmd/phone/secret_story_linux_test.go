@@ -24,6 +24,8 @@ import (
 	"coop/node/start"
 	"coop/node/store"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/peopleapi"
 )
 
 // An electorate is a co-op in which Bo has a phone, and everyone else a computer.
@@ -57,7 +59,7 @@ func joinByComputer(ana *shop, name string) *shop {
 	dataDir, err := host.OpenKeys(t.Context(), dir, nil)
 	check(t, err)
 	_, err = host.Fill(dataDir, func(dataDir *keys.DataDir, _ *store.Store) (string, error) {
-		return start.Join(dataDir, start.JoinAs{Code: ana.invite(api.InviteRequest{}), As: name, Device: "laptop"}, time.Now())
+		return start.Join(dataDir, start.JoinAs{Code: ana.invite(peopleapi.InviteRequest{}), As: name, Device: "laptop"}, time.Now())
 	})
 	dataDir.Close()
 	check(t, err)
@@ -85,7 +87,7 @@ func (e electorate) sync() {
 }
 
 // await waits until a proposal meets a condition on every running node.
-func (e electorate) await(id, what string, is func(api.Proposal) bool) (p api.Proposal) {
+func (e electorate) await(id, what string, is func(decideapi.Proposal) bool) (p decideapi.Proposal) {
 	e.t.Helper()
 	defer func() {
 		if e.t.Failed() {
@@ -100,16 +102,16 @@ func (e electorate) await(id, what string, is func(api.Proposal) bool) (p api.Pr
 	for _, c := range clients {
 		e.bo.eventually(what, func() bool {
 			var err error
-			p, err = api.Call(e.t.Context(), c, api.ProposalRoute, api.IDRequest{ID: id})
+			p, err = api.Call(e.t.Context(), c, decideapi.ProposalRoute, api.IDRequest{ID: id})
 			return err == nil && is(p)
 		})
 	}
 	return p
 }
 
-func isOpen(p api.Proposal) bool    { return p.Status == "open" }
-func isVoting(p api.Proposal) bool  { return p.Secret.Stage == "voting" }
-func hasPassed(p api.Proposal) bool { return p.Status == "passed" && p.Committed }
+func isOpen(p decideapi.Proposal) bool    { return p.Status == "open" }
+func isVoting(p decideapi.Proposal) bool  { return p.Secret.Stage == "voting" }
+func hasPassed(p decideapi.Proposal) bool { return p.Status == "passed" && p.Committed }
 
 // appointTrustees passes a proposal that names them, and waits for their keys.
 func (e electorate) appointTrustees(id string) {
@@ -118,7 +120,7 @@ func (e electorate) appointTrustees(id string) {
 		s.do(decide.Vote{Proposal: id, Option: "yes"})
 	}
 	e.bo.eventually("the keys", func() bool {
-		return ask(e.t, e.ana.Client(), api.TrusteesRoute, api.Nothing{}).ReadyKeys == proposal.StockedKeys
+		return ask(e.t, e.ana.Client(), decideapi.TrusteesRoute, api.Nothing{}).ReadyKeys == proposal.StockedKeys
 	})
 }
 
@@ -206,7 +208,7 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 	bo.restart()
 	first, second := vote(as("Cy"), "Vote in secret", "Flo"), vote(desktop.tab, "Change vote", "Gus")
 	vote(as("Di"), "Vote in secret", "Ed", "Flo")
-	e.await(id, "four ballots", func(p api.Proposal) bool { return len(p.Votes) == 4 })
+	e.await(id, "four ballots", func(p decideapi.Proposal) bool { return len(p.Votes) == 4 })
 	everyone := slices.Collect(maps.Values(e.computers))
 	e.computers["Di"].stop()
 	delete(e.computers, "Di")
@@ -217,7 +219,7 @@ func TestPhoneVotesInSecretElection(t *testing.T) {
 	}
 
 	// Ana's node has just closed the nominations, and would wait ten minutes before it closes another poll.
-	e.await(id, "all ballots", func(p api.Proposal) bool { return p.Result.Cast == 7 })
+	e.await(id, "all ballots", func(p decideapi.Proposal) bool { return p.Result.Cast == 7 })
 	as("Ana").visit("/decisions/" + id)
 	desktop.press("Close voting")
 	totals := map[string]int{}

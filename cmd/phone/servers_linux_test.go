@@ -25,6 +25,8 @@ import (
 	"coop/node/start"
 	"coop/node/store"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/peopleapi"
 )
 
 // moduleRoot is the directory of the module, relative to this package.
@@ -198,15 +200,15 @@ func (s *shop) do(cmd command.Command) api.CommandResult {
 }
 
 // invite returns a new invitation code.
-func (s *shop) invite(q api.InviteRequest) string {
+func (s *shop) invite(q peopleapi.InviteRequest) string {
 	s.t.Helper()
 	q.Uses = max(q.Uses, 1)
-	return ask(s.t, s.Client(), api.InviteRoute, q).Code
+	return ask(s.t, s.Client(), peopleapi.InviteRoute, q).Code
 }
 
-func (s *shop) status() api.Status {
+func (s *shop) status() allapi.Status {
 	s.t.Helper()
-	return ask(s.t, s.Client(), api.StatusRoute, api.StatusRequest{Full: true})
+	return ask(s.t, s.Client(), allapi.StatusRoute, allapi.StatusRequest{Full: true})
 }
 
 func ask[Q, A any](t testing.TB, c *api.Client, route api.Route[Q, A], q Q) A {

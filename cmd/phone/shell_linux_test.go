@@ -29,6 +29,8 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/peopleapi"
 )
 
 // TestPhoneShellKeepsAppUsable checks what the shell and the service worker add to the node. Installing and joining
@@ -242,7 +244,7 @@ func checkTwoTabs(t *testing.T, bo *phone, shop *shop) {
 	if evaluate[bool](second, `!!document.querySelector('#preview')`) {
 		t.Error("the second tab keeps showing the copy of Home")
 	}
-	if _, err := api.Call(t.Context(), second.client(), api.StatusRoute, api.StatusRequest{}); err == nil {
+	if _, err := api.Call(t.Context(), second.client(), allapi.StatusRoute, allapi.StatusRequest{}); err == nil {
 		t.Error("the second tab runs a node too")
 	}
 	bo.bringToFront()
@@ -414,7 +416,7 @@ func checkRemoval(t *testing.T, bo *phone, shop *shop) {
 	bo.screenshot("welcome")
 
 	// A poster that is scanned while the app is open changes only the fragment.
-	bo.run(fmt.Sprintf(`location.hash = %q`, shop.invite(api.InviteRequest{Asks: true})))
+	bo.run(fmt.Sprintf(`location.hash = %q`, shop.invite(peopleapi.InviteRequest{Asks: true})))
 	bo.fill("[name=as]", "Chiara")
 	bo.press("Ask to join")
 

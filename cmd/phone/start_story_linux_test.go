@@ -10,6 +10,8 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/ordersapi"
 )
 
 // preview is an expression for the document of the copy of Home, once that is on the screen.
@@ -24,7 +26,7 @@ func orderAndVoteAtOnce(t *testing.T, shop *shop, bo *phone) {
 	order := orders.OpenOrder{Title: "Week 21"}
 	order.File, order.Unit = []byte(millList), "euro"
 	shop.do(order)
-	week := ask(t, shop.Client(), api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
+	week := ask(t, shop.Client(), ordersapi.OrdersRoute, ordersapi.OrdersRequest{}).Orders[0].ID.String()
 	bo.awaitSame(shop)
 	bo.visit("/")
 	bo.awaitTrue("the copy of Home", fmt.Sprintf(`%s.includes(%q)`, lastHome, poll))
@@ -52,11 +54,11 @@ func orderAndVoteAtOnce(t *testing.T, shop *shop, bo *phone) {
 
 	bo.setWiFi(true)
 	bo.restart()
-	var votes []api.Vote
-	var baskets []api.OrderMember
+	var votes []decideapi.Vote
+	var baskets []ordersapi.OrderMember
 	bo.eventually("the vote and the basket at the shop", func() bool {
-		votes = ask(t, shop.Client(), api.ProposalRoute, api.IDRequest{ID: poll}).Votes
-		baskets = ask(t, shop.Client(), api.OrderRoute, api.OrderRequest{ID: week, Members: true}).Members
+		votes = ask(t, shop.Client(), decideapi.ProposalRoute, api.IDRequest{ID: poll}).Votes
+		baskets = ask(t, shop.Client(), ordersapi.OrderRoute, ordersapi.OrderRequest{ID: week, Members: true}).Members
 		return len(votes) > 0 && len(baskets) > 0
 	})
 	if len(votes) != 1 || votes[0].Option != "yes" || baskets[0].Charge != "3.00" {

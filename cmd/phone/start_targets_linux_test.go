@@ -11,7 +11,7 @@ import (
 	"coop/cmd/phone/site"
 	"coop/internal/lab/target"
 	"coop/node/service/payments"
-	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 var (
@@ -81,7 +81,7 @@ func joinAndClose(b *testing.B, shop *shop, files site.Files, name string) (*pho
 	host := newAppHostWith(b, files)
 	host.change(func() { host.intercept = declareEncoding })
 	p := newPhone(b, host)
-	p.launch(shop.invite(api.InviteRequest{Uses: 1}))
+	p.launch(shop.invite(peopleapi.InviteRequest{Uses: 1}))
 	p.fill("[name=as]", name)
 	joining := observe(p, func() {
 		p.tap("Ask to join")

@@ -23,6 +23,9 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/marketapi"
 )
 
 var kills = flag.Int("kills", 2, "how often to kill the browser while it writes")
@@ -77,7 +80,7 @@ func randomText(length int) string {
 func awaitSigning(p *phone) {
 	p.t.Helper()
 	p.eventually("permission to sign", func() bool {
-		status, err := api.Call(p.t.Context(), p.client(), api.StatusRoute, api.StatusRequest{})
+		status, err := api.Call(p.t.Context(), p.client(), allapi.StatusRoute, allapi.StatusRequest{})
 		return err == nil && status.Joined && status.Broken == nil
 	})
 }
@@ -85,8 +88,8 @@ func awaitSigning(p *phone) {
 // listingsOfBo returns the IDs of the phone's listings that a node holds.
 func (s *storageTest) listingsOfBo(c *api.Client) map[record.ID]bool {
 	ids := map[record.ID]bool{}
-	for q := (api.ListingsRequest{Owner: "Bo"}); ; {
-		page := ask(s.t, c, api.ListingsRoute, q)
+	for q := (marketapi.ListingsRequest{Owner: "Bo"}); ; {
+		page := ask(s.t, c, marketapi.ListingsRoute, q)
 		for _, l := range page.Listings {
 			ids[l.ID] = true
 		}
@@ -125,7 +128,7 @@ func (s *storageTest) reconnect() {
 	s.phone.awaitTrue("the network", `navigator.onLine`)
 	s.phone.launch("")
 	s.phone.eventually("the shop", func() bool {
-		return len(ask(s.t, s.phone.client(), api.StatusRoute, api.StatusRequest{}).Peers) > 0
+		return len(ask(s.t, s.phone.client(), allapi.StatusRoute, allapi.StatusRequest{}).Peers) > 0
 	})
 	s.expectAgreement()
 }
@@ -135,7 +138,7 @@ func (s *storageTest) expectAgreement() {
 	s.t.Helper()
 	s.phone.awaitSame(s.shop)
 	awaitSigning(s.phone)
-	for _, status := range []api.Status{s.shop.status(), ask(s.t, s.phone.client(), api.StatusRoute, api.StatusRequest{})} {
+	for _, status := range []allapi.Status{s.shop.status(), ask(s.t, s.phone.client(), allapi.StatusRoute, allapi.StatusRequest{})} {
 		if status.Trouble > 0 || status.Damage != nil {
 			s.t.Fatalf("%s reports %d problems and the damage %v", status.DeviceName, status.Trouble, status.Damage)
 		}
@@ -220,20 +223,20 @@ func (s *storageTest) fillQuota() {
 // lose the seed from which the old contents could be decrypted.
 func (s *storageTest) erase() {
 	p, client, secret := s.phone, s.phone.client(), rand.Text()
-	photo := ask(s.t, client, api.AddPhotoRoute, api.AddPhotoRequest{Picture: nodetest.Picture(color.Black)})
+	photo := ask(s.t, client, marketapi.AddPhotoRoute, marketapi.AddPhotoRequest{Picture: nodetest.Picture(color.Black)})
 	offer := newOffer("Private", secret)
 	offer.Photos = &[]string{photo.Name}
 	made, err := client.Do(s.t.Context(), offer)
 	check(s.t, err)
-	phrase := ask(s.t, client, api.WordsRoute, api.Nothing{}).Words
-	jpeg := ask(s.t, client, api.PhotoRoute, api.IDRequest{ID: photo.Large.String()}).JPEG
+	phrase := ask(s.t, client, computerapi.WordsRoute, api.Nothing{}).Words
+	jpeg := ask(s.t, client, marketapi.PhotoRoute, api.IDRequest{ID: photo.Large.String()}).JPEG
 
 	s.expectPurged("the listing", [][]byte{[]byte(secret), jpeg}, func() {
 		_, err := client.Do(s.t.Context(), market.Erase{ID: made.ID.String()})
 		check(s.t, err)
 	})
 	s.expectPurged("the recovery phrase", [][]byte{[]byte(phrase)}, func() {
-		ask(s.t, client, api.ForgetWordsRoute, api.ForgetWordsRequest{})
+		ask(s.t, client, computerapi.ForgetWordsRoute, computerapi.ForgetWordsRequest{})
 	})
 	p.awaitSame(s.shop)
 }

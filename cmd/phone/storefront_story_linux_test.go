@@ -24,6 +24,11 @@ import (
 	"coop/sync/bundle"
 	"coop/sync/wire"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 )
 
 const (
@@ -82,7 +87,7 @@ func TestCustomerOrderReachesAccounts(t *testing.T) {
 func (s *storefrontStory) sync() {
 	s.Helper()
 	s.seller.eventually("the same digest everywhere", func() bool {
-		digest := ask(s, s.seller.client(), api.StatusRoute, api.StatusRequest{Full: true}).Full.Digest
+		digest := ask(s, s.seller.client(), allapi.StatusRoute, allapi.StatusRequest{Full: true}).Full.Digest
 		return digest == s.ana.status().Full.Digest && digest == s.node.status().Full.Digest
 	})
 }
@@ -101,7 +106,7 @@ func (s *storefrontStory) openStorefront() {
 		s.node.status().Me.ID.String() + ",shelf=yes,bylaws=yes,totals=yes,pickup=Fridays at the mill"}})
 	s.ana.do(orders.StockShelf{Items: []orders.ShelfItem{{Name: "Bread", Price: "4.50", Add: "10"}}})
 
-	s.seller.launch(ask(s, s.ana.client, api.InviteRoute, api.InviteRequest{Uses: 1}).Code)
+	s.seller.launch(ask(s, s.ana.client, peopleapi.InviteRoute, peopleapi.InviteRequest{Uses: 1}).Code)
 	s.seller.fill("[name=as]", sellerName)
 	s.seller.press("Ask to join")
 	s.seller.awaitTrue("Home", `!!page.querySelector('#nav')`)
@@ -162,8 +167,8 @@ func (s *storefrontStory) order(product string, fields ...string) {
 	s.seller.screenshot("request")
 }
 
-func (s *storefrontStory) sales(q api.SalesRequest) []api.Sale {
-	return ask(s, s.ana.client, api.SalesRoute, q).Sales
+func (s *storefrontStory) sales(q ordersapi.SalesRequest) []ordersapi.Sale {
+	return ask(s, s.ana.client, ordersapi.SalesRoute, q).Sales
 }
 
 func (s *storefrontStory) nextEmail() string {
@@ -176,12 +181,12 @@ func (s *storefrontStory) nextEmail() string {
 	return got[0].Body
 }
 
-func (s *storefrontStory) acceptAndConfirm(product, total string) api.Sale {
+func (s *storefrontStory) acceptAndConfirm(product, total string) ordersapi.Sale {
 	s.Helper()
 	s.seller.press("Accept")
 	email := s.nextEmail()
 	s.seller.screenshot("sale")
-	sale := s.sales(api.SalesRequest{})[0]
+	sale := s.sales(ordersapi.SalesRequest{})[0]
 	for _, want := range []string{product, total, "Fridays at the mill", "DE89", sale.Reference} {
 		if !strings.Contains(email, want) {
 			s.Errorf("the confirmation lacks %q:\n%s", want, email)
@@ -190,14 +195,14 @@ func (s *storefrontStory) acceptAndConfirm(product, total string) api.Sale {
 	return sale
 }
 
-func (s *storefrontStory) payByTransfer(bread, repair api.Sale) {
+func (s *storefrontStory) payByTransfer(bread, repair ordersapi.Sale) {
 	statement := "Date,Name,Description,Amount\n"
-	for _, x := range []api.Sale{bread, repair} {
+	for _, x := range []ordersapi.Sale{bread, repair} {
 		statement += fmt.Sprintf("%s,%s,%s,%s\n", time.Now().Format(time.DateOnly), customerName, x.Reference, x.Amount)
 	}
 	s.ana.run(statement, "bank", "import", "-", "--signs", "keep")
 	s.sync()
-	payment := ask(s, s.ana.client, api.SaleRoute, api.IDRequest{ID: bread.Reference}).Payments
+	payment := ask(s, s.ana.client, ordersapi.SaleRoute, api.IDRequest{ID: bread.Reference}).Payments
 	if len(payment) != 1 {
 		s.Fatalf("the import matched %v", payment)
 	}
@@ -205,7 +210,7 @@ func (s *storefrontStory) payByTransfer(bread, repair api.Sale) {
 	s.seller.await(repair.Reference)
 	s.seller.press("Confirm ticked entries")
 	s.sync()
-	if unpaid := s.sales(api.SalesRequest{Unpaid: true}); len(unpaid) > 0 {
+	if unpaid := s.sales(ordersapi.SalesRequest{Unpaid: true}); len(unpaid) > 0 {
 		s.Errorf("still unpaid: %v", unpaid)
 	}
 	income := s.ana.run("", "report", "income", "--year", time.Now().Format("2006"))
@@ -226,8 +231,8 @@ func (s *storefrontStory) raceForCake() {
 	deal := s.ana.run("", "deal", "request", s.cake, "--quiet")
 	s.ana.start("", "up", "--no-browser")
 	s.sync()
-	status := ask(s, s.ana.client, api.DealRoute, api.IDRequest{ID: deal}).Status
-	if sales := s.sales(api.SalesRequest{}); status != "accepted" || len(sales) != 2 {
+	status := ask(s, s.ana.client, marketapi.DealRoute, api.IDRequest{ID: deal}).Status
+	if sales := s.sales(ordersapi.SalesRequest{}); status != "accepted" || len(sales) != 2 {
 		s.Fatalf("Ana's deal is %s, and the sales are %v", status, sales)
 	}
 	s.seller.visit("/sales")
@@ -253,7 +258,7 @@ func (s *storefrontStory) eachFile(dir string, f func(path string, content []byt
 
 func (s *storefrontStory) checkSiteIsAnonymous() {
 	private := []string{"Quince", "Ana", sellerName, customerName}
-	for _, m := range ask(s, s.ana.client, api.MembersRoute, api.MembersRequest{}).Members {
+	for _, m := range ask(s, s.ana.client, peopleapi.MembersRoute, peopleapi.MembersRequest{}).Members {
 		private = append(private, m.ID.Short())
 	}
 	dir := filepath.Join(s.dir, "site")
@@ -298,8 +303,8 @@ func (s *storefrontStory) checkCustomerIsPrivate() {
 			s.Errorf("%s cannot be searched for names", name)
 		}
 	}
-	for _, x := range s.sales(api.SalesRequest{}) { // as a buyer, she may also have fetched the first request
-		if _, err := api.Call(s.Context(), s.ana.client, api.RequestRoute, api.IDRequest{ID: x.Reference}); err == nil {
+	for _, x := range s.sales(ordersapi.SalesRequest{}) { // as a buyer, she may also have fetched the first request
+		if _, err := api.Call(s.Context(), s.ana.client, ordersapi.RequestRoute, api.IDRequest{ID: x.Reference}); err == nil {
 			s.ana.run("", "sale", "forget", x.Reference)
 		}
 	}
@@ -320,7 +325,7 @@ func (s *storefrontStory) written(input string, args ...string) io.Reader {
 }
 
 func (s *storefrontStory) plainBackup() []byte {
-	phrase, err := keys.ParsePhrase(ask(s, s.ana.client, api.WordsRoute, api.Nothing{}).Words)
+	phrase, err := keys.ParsePhrase(ask(s, s.ana.client, computerapi.WordsRoute, api.Nothing{}).Words)
 	check(s, err)
 	plain, err := bundle.Open(s.written("", "backup", "create"), "", phrase.Root())
 	check(s, err)

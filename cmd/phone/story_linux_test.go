@@ -11,6 +11,9 @@ import (
 	"coop/node/service/payments"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 )
 
 const millList = `supplier,code,name,price,unit
@@ -37,7 +40,7 @@ func TestAppWorksInWebKit(t *testing.T) {
 }
 
 func tellStory(t *testing.T, shop *shop, bo *phone) {
-	host, poster := bo.host, shop.invite(api.InviteRequest{Uses: 20, Asks: true})
+	host, poster := bo.host, shop.invite(peopleapi.InviteRequest{Uses: 20, Asks: true})
 	bo.launch(poster)
 	if address := evaluate[string](bo.tab, `location.href`); address != host.url {
 		t.Errorf("the address bar shows %s", address)
@@ -73,7 +76,9 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	bo.screenshot("voted")
 	bo.restart()
 	bo.await("Willow")
-	votes := func() []api.Vote { return ask(t, shop.Client(), api.ProposalRoute, api.IDRequest{ID: fridge}).Votes }
+	votes := func() []decideapi.Vote {
+		return ask(t, shop.Client(), decideapi.ProposalRoute, api.IDRequest{ID: fridge}).Votes
+	}
 	if len(votes()) != 0 {
 		t.Fatal("the vote reached the shop without a network")
 	}
@@ -89,7 +94,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	order := orders.OpenOrder{Title: "Week 20"}
 	order.File, order.Unit = []byte(millList), "euro"
 	shop.do(order)
-	week := ask(t, shop.Client(), api.OrdersRoute, api.OrdersRequest{}).Orders[0].ID.String()
+	week := ask(t, shop.Client(), ordersapi.OrdersRoute, ordersapi.OrdersRequest{}).Orders[0].ID.String()
 	bo.awaitSame(shop)
 	bo.visit("/orders/" + week)
 	bo.fill(`[name="n:flour"]`, "2")
@@ -104,7 +109,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	bo.press("Send €4.40")
 
 	bo.awaitSame(shop)
-	baskets := ask(t, shop.Client(), api.OrderRoute, api.OrderRequest{ID: week, Members: true}).Members
+	baskets := ask(t, shop.Client(), ordersapi.OrderRoute, ordersapi.OrderRequest{ID: week, Members: true}).Members
 	if len(baskets) != 1 || baskets[0].Who.Name != "Bo" || baskets[0].Charge != "3.00" {
 		t.Errorf("the shop has the baskets %+v", baskets)
 	}

@@ -18,7 +18,7 @@ import (
 
 	"coop/internal/lab/target"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 var targetRecords = flag.Int("records", 10_000, "the number of listings in the benchmark's co-op")
@@ -63,7 +63,7 @@ func BenchmarkTargetPhoneFoodCoop(b *testing.B) {
 func measureJoining(b *testing.B, shop *shop) *phone {
 	b.ReportMetric(0, "ns/op")
 	p := newPhone(b, newAppHost(b))
-	measure(b, p, "install", func() { p.launch(shop.invite(api.InviteRequest{Uses: 1})) })
+	measure(b, p, "install", func() { p.launch(shop.invite(peopleapi.InviteRequest{Uses: 1})) })
 	p.fill("[name=as]", "Bo")
 	var screens []string
 	measure(b, p, "join", func() {

@@ -10,6 +10,7 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // TestPhoneWritesWithALaptop checks the editor behind the service worker: typing is signed without a Save button,
@@ -25,7 +26,7 @@ func TestPhoneWritesWithALaptop(t *testing.T) {
 	awaitOnLaptop := func(text string) {
 		t.Helper()
 		bo.eventually("the text on the laptop", func() bool {
-			return ask(t, ana.Client(), api.DraftRoute, api.IDRequest{ID: draft}).Text == text
+			return ask(t, ana.Client(), decideapi.DraftRoute, api.IDRequest{ID: draft}).Text == text
 		})
 	}
 	typeAfter := func(passage string, keys ...chromedp.Action[chromedp.Void]) {

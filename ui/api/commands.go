@@ -1,98 +1,28 @@
 package api
 
 import (
+	"cmp"
 	"context"
-	"net/http"
 	"reflect"
-	"slices"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/node"
 	"coop/node/command"
-	"coop/node/service/computer"
-	"coop/node/service/decide"
-	"coop/node/service/market"
-	"coop/node/service/payments"
-	"coop/node/service/people"
-	"coop/ui/words"
+	"coop/node/view"
 )
 
-// Commands lists the commands, each with its name in the path and its summary in the API reference.
-var Commands = slices.Concat(
-	paymentCommands, proposalCommands, listingCommands, memberCommands, deviceCommands,
-	sealedCommands,
-	dealCommands, orderCommands, supplierCommands, correctionCommands, invoiceCommands, shelfCommands, shiftCommands,
-	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
-	tellerCommands, wageCommands,
-	clientCommands, networkCommands,
-	categoryCommands, yearCommands, hoursCommands, billingCommands, attachmentCommands, saleCommands,
-	helperCommands, menuCommands, hostingCommands, roomCommands, classCommands, slipCommands,
-)
-
-var paymentCommands = []CommandSpec{
-	declareCommand[payments.Pay]("pay", "pay a person or the treasury"),
-	declareCommand[payments.Request]("request", "request a payment"),
-	declareCommand[payments.Accept]("accept", "accept a payment, or pay a request"),
-	declareCommand[payments.Decline]("decline", "decline a payment or a request"),
-	declareCommand[payments.Cancel]("cancel", "cancel an unanswered payment or request"),
-	declareCommand[payments.Reverse]("reverse", "refund a payment in whole or in part"),
-	declareCommand[payments.AcceptAlways]("accept-always", "accept payments up to an amount automatically"),
-	declareCommand[payments.AcceptByHand]("accept-by-hand", "turn off auto-accept"),
-	declareCommand[payments.PayInstalment]("pay-instalment", "pay the next instalment of an approved expense"),
-}
-
-var proposalCommands = []CommandSpec{
-	declareCommand[decide.OpenProposal]("open-proposal", "open a proposal").
-		PreparedBy(withLanguageChecks),
-	declareCommand[decide.WithdrawProposal]("withdraw-proposal", "withdraw the user's own proposal"),
-	declareCommand[decide.CloseProposal]("close-proposal", "close a proposal whose voting period is over, as a teller"),
-	declareCommand[decide.DraftProposal]("draft-proposal", "create a draft that everyone can edit"),
-	declareCommand[decide.EditText]("edit-text", "edit a draft or the text of a proposal"),
-}
-
-var listingCommands = []CommandSpec{
-	declareCommand[market.AddListing]("add-listing", "post an offer or a need"),
-	declareCommand[market.EditListing]("edit-listing", "edit the user's own listing"),
-	declareCommand[market.CloseListing]("close-listing", "close the user's own listing"),
-	declareCommand[market.ReopenListing]("reopen-listing", "reopen a closed listing"),
-	declareCommand[market.BringListings]("bring-listings",
-		"create those of the given listings that the user does not have"),
-	declareCommand[market.Comment]("comment", "comment on a listing or a proposal"),
-	declareCommand[market.EditComment]("edit-comment", "edit the user's own comment"),
-	declareCommand[market.WithdrawComment]("withdraw-comment", "withdraw a comment, leaving a placeholder"),
-
-	declareCommand[market.Erase]("erase", "permanently erase the user's own listing or comment from all computers"),
-	declareCommand[market.Hide]("hide", "hide a listing or a comment for everyone, as a moderator"),
-	declareCommand[market.Show]("show", "show a hidden listing or comment again, as a moderator"),
-}
-
-var memberCommands = []CommandSpec{
-	declareCommand[people.Admit]("admit", "approve or forward a join request"),
-	declareCommand[people.Rename]("rename", "change the user's name"),
-	declareCommand[people.Leave]("leave", "leave the co-op"),
-	declareCommand[people.TakeBackInvite]("take-back-invite", "revoke an invitation"),
-}
-
-var deviceCommands = []CommandSpec{
-	declareCommand[computer.RevokeDevice]("revoke-device", "revoke one of the user's computers"),
-	declareCommand[computer.NameSpare]("name-spare",
-		"register a spare recovery phrase in case the current one is stolen"),
-	declareCommand[computer.PassSeat]("pass-seat", "move the user's teller seat to another of their computers"),
-}
-
-// CommandSpec describes the endpoint of one command. See [Commands].
+// CommandSpec describes the endpoint of one command. See [allapi.Commands].
 type CommandSpec struct {
 	Name, Does string
 	Type       reflect.Type
 	read       func([]byte) (command.Command, error)
-	prepare    func(*Server, context.Context, command.Command) (command.Command, error) // may be nil
+	prepare    func(context.Context, *Server, command.Command) (command.Command, error) // may be nil
 }
 
 // PreparedBy returns c with a step that completes or checks the decoded command before the node gets it. That is for
 // what the command cannot do itself, such as reading another data folder or a translation.
 func (c CommandSpec) PreparedBy(
-	prepare func(*Server, context.Context, command.Command) (command.Command, error),
+	prepare func(context.Context, *Server, command.Command) (command.Command, error),
 ) CommandSpec {
 	c.prepare = prepare
 	return c
@@ -103,17 +33,10 @@ type Catalog struct {
 	Commands []CommandSpec
 
 	// DoubtsBefore returns the doubts about a command that only the state before it shows.
-	DoubtsBefore func(*Server, context.Context, command.Command) []*reason.Reason
+	DoubtsBefore func(context.Context, *Server, command.Command) []*reason.Reason
 
 	// Warn completes the result of a command that succeeded.
 	Warn func(pr *Presenter, cmd command.Command, doubts []*reason.Reason, out *CommandResult)
-}
-
-var catalog = &Catalog{Commands: Commands, DoubtsBefore: (*Server).doubtsBefore, Warn: warn}
-
-// New returns the handler for a node's whole API. See [Catalog.Handler].
-func New(n *node.Node, language *words.Language, process Process) http.Handler {
-	return catalog.Handler(n, language, process)
 }
 
 type (
@@ -141,8 +64,8 @@ type (
 // commandNames has the name of each declared type of command, for clients.
 var commandNames = map[reflect.Type]string{}
 
-// declareCommand declares the endpoint of the command C. It is called only to initialize package variables.
-func declareCommand[C command.Command](name, does string) CommandSpec {
+// DeclareCommand declares the endpoint of the command C. It is called only to initialize package variables.
+func DeclareCommand[C command.Command](name, does string) CommandSpec {
 	commandNames[reflect.TypeFor[C]()] = name
 	read := func(b []byte) (command.Command, error) {
 		var cmd C
@@ -162,4 +85,36 @@ func pathOf(cmd command.Command) string {
 		panic("api: the command has no endpoint: " + reflect.TypeOf(cmd).String())
 	}
 	return Base + "do/" + name
+}
+
+// DoOrTry executes a command, or only checks it. If it is not refused, report gets the records that were signed.
+func (s *Server) DoOrTry(
+	ctx context.Context, cmd command.Command, dryRun bool, report func(*Presenter, []record.ID),
+) (err error) {
+	var refusal error
+	done := func(v *view.View, ids []record.ID, refused error) {
+		pr := s.PresenterOf(v)
+		if refused != nil {
+			refusal = pr.Error(refused)
+		} else {
+			report(pr, ids)
+		}
+	}
+	if dryRun {
+		refused := s.Node.Try(ctx, cmd)
+		err = s.Node.Read(ctx, func(v *view.View) { done(v, nil, refused) })
+		return cmp.Or(refusal, refused, err)
+	}
+	_, err = s.Node.Do(ctx, cmd, done)
+	return cmp.Or(refusal, err)
+}
+
+// NotCredited returns the warning that an approved payment from the network was refused nevertheless, or nil.
+func (m CommandResult) NotCredited() *Localized {
+	for _, w := range m.Warnings {
+		if w.Code == "outside/not-credited" {
+			return w
+		}
+	}
+	return nil
 }

@@ -45,56 +45,56 @@ type (
 	}
 )
 
-// maxCommentsPerAuthor is how many of one person's latest comments are shown with their subject. More would bury the
+// MaxCommentsPerAuthor is how many of one person's latest comments are shown with their subject. More would bury the
 // comments of others.
-const maxCommentsPerAuthor = 100
+const MaxCommentsPerAuthor = 100
 
-// comments returns the comments on some subjects in causal order, and how many are left out.
-func (pr *Presenter) comments(subjects ...record.ID) (out []Comment, more int) {
+// Comments returns the comments on some subjects in causal order, and how many are left out.
+func (pr *Presenter) Comments(subjects ...record.ID) (out []Comment, more int) {
 	out = []Comment{}
 	var refs []history.Ref
 	for _, about := range subjects {
 		refs = slices.AppendSeq(refs, market.RefsOfComments(pr.View, about))
 	}
-	slices.SortFunc(refs, pr.causalOrder)
+	slices.SortFunc(refs, pr.CausalOrder)
 	refs = slices.Compact(refs)
 	of := map[record.ID]int{}
 	for _, ref := range slices.Backward(refs) {
 		c, _ := pr.State.Comments.Get(pr.Coop.History().ID(ref))
 		of[c.Owner]++
-		if of[c.Owner] > maxCommentsPerAuthor {
+		if of[c.Owner] > MaxCommentsPerAuthor {
 			more++
 			continue
 		}
-		out = append(out, pr.commentInThread(ref))
+		out = append(out, pr.CommentInThread(ref))
 	}
 	slices.Reverse(out)
 	return out, more
 }
 
-// causalOrder orders records so that a reply follows the comment that its author had seen.
-func (pr *Presenter) causalOrder(a, b history.Ref) int {
+// CausalOrder orders records so that a reply follows the comment that its author had seen.
+func (pr *Presenter) CausalOrder(a, b history.Ref) int {
 	h := pr.Coop.History()
 	return cmp.Or(cmp.Compare(h.At(a).Depth, h.At(b).Depth), h.ID(a).Compare(h.ID(b)))
 }
 
-// commentInThread converts a comment for a list, without its text if it is hidden.
-func (pr *Presenter) commentInThread(ref history.Ref) Comment {
+// CommentInThread converts a comment for a list, without its text if it is hidden.
+func (pr *Presenter) CommentInThread(ref history.Ref) Comment {
 	c, _ := pr.State.Comments.Get(pr.Coop.History().ID(ref))
 	shown := pr.comment(c)
-	if pr.isHidden(c.ID, c.Owner) {
+	if pr.IsHidden(c.ID, c.Owner) {
 		shown.Text = ""
 	}
 	return shown
 }
 
-// listComments returns a page of comments, without the limit per author.
-func listComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err error) {
+// ListComments returns a page of comments, without the limit per author.
+func ListComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err error) {
 	about, err := decide.FindSubject(pr.State, q.ID)
 	if err != nil {
 		return out, err
 	}
-	page, err := newPager(q.Page, pr.causalOrder, func(typed string) (history.Ref, error) {
+	page, err := NewPager(q.Page, pr.CausalOrder, func(typed string) (history.Ref, error) {
 		c, err := view.FindComment(pr.State, typed)
 		ref, _ := pr.Coop.History().Find(c.ID)
 		return ref, err
@@ -103,13 +103,13 @@ func listComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err e
 		return out, err
 	}
 	for ref := range market.RefsOfComments(pr.View, about) {
-		page.offer(ref)
+		page.Offer(ref)
 	}
-	out.Comments, out.Next = convertPage(page, pr.commentInThread, func(row Comment) record.ID { return row.ID })
+	out.Comments, out.Next = ConvertPage(page, pr.CommentInThread, func(row Comment) record.ID { return row.ID })
 	return out, nil
 }
 
-func getComment(pr *Presenter, q IDRequest) (Comment, error) {
+func GetComment(pr *Presenter, q IDRequest) (Comment, error) {
 	c, err := view.FindComment(pr.State, q.ID)
 	if err != nil {
 		return Comment{}, err
@@ -119,19 +119,65 @@ func getComment(pr *Presenter, q IDRequest) (Comment, error) {
 
 func (pr *Presenter) comment(c listing.Comment) Comment {
 	out := Comment{
-		ID: c.ID, Author: pr.who(c.Owner), Mine: pr.isMine(c.Owner), Time: timeOf(pr.recordTime(c.ID)),
-		Withdrawn: c.Withdrawn, Hidden: pr.hidden(c.ID), Text: c.Text, Erasing: pr.State.Erasures.Has(c.ID),
+		ID: c.ID, Author: pr.Who(c.Owner), Mine: pr.IsMine(c.Owner), Time: OptionalTime(pr.RecordTime(c.ID)),
+		Withdrawn: c.Withdrawn, Hidden: pr.HidingOf(c.ID), Text: c.Text, Erasing: pr.State.Erasures.Has(c.ID),
 	}
 	if out.Mine {
-		out.Delivery = pr.documentDelivery(c.ID)
+		out.Delivery = pr.DocumentDelivery(c.ID)
 	}
 	if last, edited := pr.Coop.Library().Edited(c.ID); edited {
 		edit := pr.Coop.History().At(last)
-		out.Edited, out.EditedBy = timeOf(edit.Time), &edit.ID
+		out.Edited, out.EditedBy = OptionalTime(edit.Time), &edit.ID
 		if !c.Withdrawn {
-			out.Text, _ = pr.readText(c.ID)
+			out.Text, _ = pr.ReadText(c.ID)
 		}
 	}
-	out.Text, out.Links = view.ShowMentions(pr.State, out.Text, pr.labels.Name), commentLinks(pr, c)
+	out.Text, out.Links = view.ShowMentions(pr.State, out.Text, pr.Names.Name), commentLinks(pr, c)
 	return out
+}
+
+type (
+	// CommentLinks holds what connects a comment to other comments and to people.
+	CommentLinks struct {
+		ReplyTo   *record.ID `json:"reply_to,omitempty"` // the comment that it answers
+		Answers   *Who       `json:"answers,omitempty"`  // that comment's author, unless it was erased
+		Mentions  []Who      `json:"mentions,omitempty"` // the text shows each as "@" and their current name
+		Reactions []Reaction `json:"reactions,omitempty"`
+	}
+
+	// Reaction is one emoji with the people who chose it.
+	Reaction struct {
+		Name  string `json:"name"` // agree, disagree, thanks, celebrate or unsure
+		Emoji string `json:"emoji"`
+		Who   []Who  `json:"who"`
+		Mine  bool   `json:"mine,omitempty"`
+	}
+)
+
+// commentLinks returns the links of a comment, or nil if it has none.
+func commentLinks(pr *Presenter, c listing.Comment) *CommentLinks {
+	var out CommentLinks
+	if id, isReply := decide.Answered(pr.View, c); isReply {
+		out.ReplyTo = &id
+		if parent, ok := pr.State.Comments.Get(id); ok {
+			out.Answers = new(pr.Who(parent.Owner))
+		}
+	}
+	for _, id := range view.Mentioned(c.Text) {
+		if pr.State.People.Members.Has(id) && !pr.IsHidden(c.ID, c.Owner) {
+			out.Mentions = append(out.Mentions, pr.Who(id))
+		}
+	}
+	reactions := decide.Reactions(pr.View, c.ID)
+	for _, e := range decide.Emojis {
+		if people := reactions[e.Symbol]; len(people) > 0 {
+			out.Reactions = append(out.Reactions, Reaction{
+				Name: e.Name, Emoji: e.Symbol, Who: pr.WhosByName(people), Mine: slices.Contains(people, pr.Me.ID),
+			})
+		}
+	}
+	if out.ReplyTo == nil && out.Mentions == nil && out.Reactions == nil {
+		return nil
+	}
+	return &out
 }

@@ -2,21 +2,24 @@ package api
 
 import (
 	"slices"
+	"strconv"
+	"time"
 
 	"coop/crdt/document"
+	"coop/crdt/history"
 	"coop/crdt/record"
 )
 
 // Helpers for everything that members write: listings, comments, drafts and minutes.
 
-// readText returns a document's current text for display, and the conflicting edits in its text and fields.
-func (pr *Presenter) readText(doc record.ID) (text string, all []Apart) {
+// ReadText returns a document's current text for display, and the conflicting edits in its text and fields.
+func (pr *Presenter) ReadText(doc record.ID) (text string, all []Apart) {
 	passages, _ := pr.Coop.Library().Passages(doc, nil, "text")
 	for _, p := range passages {
 		apart := Apart{Field: "text"}
 		for _, side := range p.Sides {
 			for _, ref := range side.Edits {
-				apart.Values = append(apart.Values, Put{side.Text, pr.edit(ref)})
+				apart.Values = append(apart.Values, Put{side.Text, pr.Edit(ref)})
 			}
 		}
 		if len(p.Sides) > 0 {
@@ -26,15 +29,15 @@ func (pr *Presenter) readText(doc record.ID) (text string, all []Apart) {
 	for _, c := range pr.Coop.Library().Conflicts(doc) {
 		apart := Apart{Field: c.Field}
 		for _, put := range c.Changes {
-			apart.Values = append(apart.Values, Put{formatFieldValue(c.Field, put.Value()), pr.edit(put.Edit)})
+			apart.Values = append(apart.Values, Put{formatFieldValue(c.Field, put.Value()), pr.Edit(put.Edit)})
 		}
 		all = append(all, apart)
 	}
 	return document.Flat(passages), all
 }
 
-// hidden says who hid a listing or a comment. It returns nil if it is not hidden.
-func (pr *Presenter) hidden(id record.ID) *Hidden {
+// HidingOf says who hid a listing or a comment. It returns nil if it is not hidden.
+func (pr *Presenter) HidingOf(id record.ID) *Hidden {
 	_, here := slices.BinarySearchFunc(pr.Hidden, id, record.ID.Compare)
 	from, all := pr.State.Hidden.Get(id)
 	if !all && !here {
@@ -42,24 +45,71 @@ func (pr *Presenter) hidden(id record.ID) *Hidden {
 	}
 	out := &Hidden{Here: here, Why: from.Why}
 	if all {
-		by := pr.who(from.By)
-		out.By, out.Time, out.Act = &by, timeOf(pr.recordTime(from.Act)), new(from.Act)
+		by := pr.Who(from.By)
+		out.By, out.Time, out.Act = &by, OptionalTime(pr.RecordTime(from.Act)), new(from.Act)
 	}
 	return out
 }
 
-// isHidden reports whether lists leave out an item by default. Authors still see their own items that a moderator hid,
+// IsHidden reports whether lists leave out an item by default. Authors still see their own items that a moderator hid,
 // with the reason.
-func (pr *Presenter) isHidden(id, owner record.ID) bool {
-	h := pr.hidden(id)
-	return h != nil && (h.Here || !pr.isMine(owner))
+func (pr *Presenter) IsHidden(id, owner record.ID) bool {
+	h := pr.HidingOf(id)
+	return h != nil && (h.Here || !pr.IsMine(owner))
 }
 
-// recordTime returns a record's timestamp by its author's clock, or 0 if it is not stored.
-func (pr *Presenter) recordTime(id record.ID) int64 {
+// RecordTime returns a record's timestamp by its author's clock, or 0 if it is not stored.
+func (pr *Presenter) RecordTime(id record.ID) int64 {
 	h := pr.Coop.History()
 	if ref, ok := h.Find(id); ok {
 		return h.At(ref).Time
 	}
 	return 0
+}
+
+type (
+	// Edit says who edited a document, and when.
+	Edit struct {
+		ID     record.ID  `json:"id"` // the record of the edit
+		Author *Who       `json:"author,omitempty"`
+		Device string     `json:"device"`
+		Time   *time.Time `json:"time,omitempty"` // by the author's clock
+	}
+
+	// Change is a field, a list item or a passage before and after an edit.
+	Change struct {
+		Field  string `json:"field"`
+		Was    string `json:"was,omitempty"`    // the old value; empty if there was none
+		Is     string `json:"is,omitempty"`     // the new value; empty if it was removed
+		Before string `json:"before,omitempty"` // in a text, the context before it, shortened with an ellipsis
+		After  string `json:"after,omitempty"`  // in a text, the context after it
+	}
+)
+
+// DescribeChanges converts differences for a response.
+func DescribeChanges(all []document.Difference) []Change {
+	out := make([]Change, len(all))
+	for i, d := range all {
+		out[i] = Change{d.Field, formatFieldValue(d.Field, d.Was), formatFieldValue(d.Field, d.Is), d.Before, d.After}
+	}
+	return out
+}
+
+func (pr *Presenter) Edit(ref history.Ref) Edit {
+	at := pr.Coop.History().At(ref)
+	out := Edit{ID: at.ID, Time: OptionalTime(at.Time)}
+	out.Author, out.Device = pr.OwnerOf(at.Device)
+	return out
+}
+
+// formatFieldValue formats a document field for a response. An expiry time becomes RFC 3339 like all other times.
+func formatFieldValue(field, value string) string {
+	ms, err := strconv.ParseInt(value, 10, 64)
+	if field != "expires" || err != nil || ms < 0 || ms > record.MaxTime {
+		return value
+	}
+	if ms == 0 {
+		return "never"
+	}
+	return time.UnixMilli(ms).UTC().Format(time.RFC3339)
 }

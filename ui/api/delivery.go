@@ -41,8 +41,8 @@ func (d Delivery) Waits() bool {
 		state == peers.DeliveryUnknown
 }
 
-// delivery describes a record that needs no confirmation. The recipient may be zero.
-func (pr *Presenter) delivery(id, recipient record.ID) Delivery {
+// Delivery describes a record that needs no confirmation. The recipient may be zero.
+func (pr *Presenter) Delivery(id, recipient record.ID) Delivery {
 	ref, held := pr.Coop.History().Find(id)
 	if !held {
 		return Delivery{}
@@ -52,23 +52,23 @@ func (pr *Presenter) delivery(id, recipient record.ID) Delivery {
 	if state == peers.DeliveryReached && recipient != (record.ID{}) && recipient != pr.Own().Me.ID {
 		m, _ := pr.State.People.Members.Get(recipient)
 		if slices.ContainsFunc(m.Devices, func(key record.Key) bool { return peers.Holds(pr.View, key, ref) }) {
-			out.To = Who{recipient, pr.name(recipient)}
+			out.To = Who{recipient, pr.NameOf(recipient)}
 		}
 	}
 	return out
 }
 
-// documentDelivery describes the latest edit of a document.
-func (pr *Presenter) documentDelivery(id record.ID) Delivery {
+// DocumentDelivery describes the latest edit of a document.
+func (pr *Presenter) DocumentDelivery(id record.ID) Delivery {
 	if last, edited := pr.Coop.Library().Edited(id); edited {
 		return Delivery{State: string(peers.DeliveryOf(pr.View, last))}
 	}
-	return pr.delivery(id, record.ID{})
+	return pr.Delivery(id, record.ID{})
 }
 
-// actDelivery describes an operation. A sole teller confirms its own at once, but they still have to be delivered.
-func (pr *Presenter) actDelivery(id record.ID, confirmed bool) Delivery {
-	out := pr.delivery(id, record.ID{})
+// ActDelivery describes an operation. A sole teller confirms its own at once, but they still have to be delivered.
+func (pr *Presenter) ActDelivery(id record.ID, confirmed bool) Delivery {
+	out := pr.Delivery(id, record.ID{})
 	switch state := peers.Delivery(out.State); {
 	case confirmed && (state == "" || state == peers.DeliverySaved || state == peers.DeliveryReached):
 		out.State = "confirmed"
@@ -78,19 +78,19 @@ func (pr *Presenter) actDelivery(id record.ID, confirmed bool) Delivery {
 	return out
 }
 
-// ownActDelivery is like [Presenter.actDelivery], but zero for an operation that the user did not sign.
-func (pr *Presenter) ownActDelivery(id record.ID) Delivery {
-	if pr.delivery(id, record.ID{}).State == "" {
+// OwnActDelivery is like [Presenter.ActDelivery], but zero for an operation that the user did not sign.
+func (pr *Presenter) OwnActDelivery(id record.ID) Delivery {
+	if pr.Delivery(id, record.ID{}).State == "" {
 		return Delivery{}
 	}
-	return pr.actDelivery(id, pr.State.InLog(id))
+	return pr.ActDelivery(id, pr.State.InLog(id))
 }
 
 // maxArrived is the number of records beyond which an arrival is not worth counting.
 const maxArrived = 10_000
 
-// arrived returns what came after the last gap, or zero once the user has been told.
-func (pr *Presenter) arrived() Arrived {
+// ArrivedRecords returns what came after the last gap, or zero once the user has been told.
+func (pr *Presenter) ArrivedRecords() Arrived {
 	return view.Derive(pr.View, "arrived", pr.Arrived, func() (out Arrived) {
 		h, s, own := pr.Coop.History(), pr.State, pr.Own()
 		from, to := pr.Arrived[0], min(pr.Arrived[1], h.Len())

@@ -5,9 +5,12 @@ import (
 	"errors"
 	"net/http"
 	"reflect"
+	"slices"
 	"strconv"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
 	"coop/node"
 	"coop/ui/words"
 )
@@ -40,14 +43,14 @@ var httpStatus = map[words.Status]int{
 	words.Refused: http.StatusConflict, words.Pending: http.StatusGatewayTimeout,
 }
 
-// defaultSpeaker words errors where there is no co-op and no server.
-var defaultSpeaker = words.Speaker{Language: words.English}
+// DefaultSpeaker words errors where there is no co-op and no server.
+var DefaultSpeaker = words.Speaker{Language: words.English}
 
 // AsError converts any error to an API error, in English.
-func AsError(err error) *Error { return ErrorIn(err, defaultSpeaker) }
+func AsError(err error) *Error { return ErrorIn(err, DefaultSpeaker) }
 
 // Error is like [AsError], with the view's language and the co-op's names and units.
-func (pr *Presenter) Error(err error) *Error { return ErrorIn(err, pr.speaker) }
+func (pr *Presenter) Error(err error) *Error { return ErrorIn(err, pr.Speaker) }
 
 // ErrorIn is like [AsError] with a given speaker. An error that wraps an [Error] yields that one.
 func ErrorIn(err error, speaker words.Speaker) *Error {
@@ -63,8 +66,8 @@ func ErrorIn(err error, speaker words.Speaker) *Error {
 	return &Error{Status: said.Status, Localized: *newLocalized(speaker, why, said)}
 }
 
-// localizeReason words a reason for a response. It returns nil for a nil or zero reason.
-func localizeReason(speaker words.Speaker, why *reason.Reason) *Localized {
+// LocalizeReason words a reason for a response. It returns nil for a nil or zero reason.
+func LocalizeReason(speaker words.Speaker, why *reason.Reason) *Localized {
 	if why == nil || why.Zero() {
 		return nil
 	}
@@ -80,8 +83,8 @@ func newLocalized(speaker words.Speaker, why *reason.Reason, said words.Localize
 	return out
 }
 
-// numberOf returns n as a number, or as a string if a JSON parser that uses floating point would round it.
-func numberOf(n int64) any {
+// NumberOf returns n as a number, or as a string if a JSON parser that uses floating point would round it.
+func NumberOf(n int64) any {
 	if -1<<53 <= n && n <= 1<<53 {
 		return n
 	}
@@ -92,7 +95,7 @@ func numberOf(n int64) any {
 func argOf(speaker words.Speaker, a reason.Arg) any {
 	switch a.Kind {
 	case reason.KindNumber, reason.KindTime:
-		return numberOf(a.Number())
+		return NumberOf(a.Number())
 	case reason.KindAmount:
 		if speaker.Decimals != nil { // without a co-op the scale of the unit is unknown
 			return Amount{speaker.Decimals(a.Amount()), a.Amount().Unit}
@@ -103,7 +106,7 @@ func argOf(speaker words.Speaker, a reason.Arg) any {
 		return a.Key()
 	case reason.KindReason:
 		inner := a.Reason()
-		return localizeReason(speaker, &inner)
+		return LocalizeReason(speaker, &inner)
 	case reason.KindList:
 		all := []any{}
 		for _, one := range a.List() {
@@ -112,4 +115,34 @@ func argOf(speaker words.Speaker, a reason.Arg) any {
 		return all
 	}
 	return speaker.Arg(a)
+}
+
+const (
+	maxQuotedBytes = 2000 // of a text that an error repeats whole
+	quotedLen      = 30   // characters that it repeats of a longer one
+	systemErrorLen = 300  // characters that it keeps of each end of a longer error from the system
+)
+
+// shorten returns why with only the beginning of each huge text, such as a file that was pasted as a name.
+func shorten(why reason.Reason) *reason.Reason {
+	why.Args = shortenArgs(why.Code, why.Args)
+	return &why
+}
+
+func shortenArgs(code string, args []reason.Arg) []reason.Arg {
+	args = slices.Clone(args)
+	for i, a := range args {
+		switch {
+		case len(a.Value) <= maxQuotedBytes:
+		case a.Kind == reason.KindReason:
+			args[i].Value = record.Marshal(*shorten(a.Reason()))
+		case a.Kind == reason.KindList:
+			args[i].Value = record.Marshal(shortenArgs(code, a.List()))
+		case code == reason.CodeOther: // its cause is at the end
+			args[i].Value = []byte(text.Begin(a.String(), systemErrorLen) + " " + text.End(a.String(), systemErrorLen))
+		default:
+			args[i].Value = []byte(text.Begin(a.String(), quotedLen))
+		}
+	}
+	return args
 }

@@ -19,14 +19,14 @@ func TestAnyPeerRejectionIsShownSafely(t *testing.T) {
 	tier.Long(t)
 	tier.Race(t)
 	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(v *view.View) words.Speaker {
-		return NewPresenter(v, defaultSpeaker).speaker
+		return NewPresenter(v, DefaultSpeaker).Speaker
 	})
 	shown := func(r reason.Reason) {
 		t.Helper()
 		if !wire.Sayable(r) {
 			t.Fatalf("no peer can say %s", r)
 		}
-		said := localizeReason(speaker, &r)
+		said := LocalizeReason(speaker, &r)
 		if b, err := json.Marshal(said); err != nil || !json.Valid(b) || len(b) > 64<<10 {
 			t.Errorf("%s: %d bytes, %v", r, len(b), err)
 		}
@@ -48,7 +48,7 @@ func TestAnyPeerRejectionIsShownSafely(t *testing.T) {
 			shown(deep)
 		}
 	}
-	if got := localizeReason(speaker, reason.New("future/door", "x", 7)); got.Text != "future/door(x, 7)" {
+	if got := LocalizeReason(speaker, reason.New("future/door", "x", 7)); got.Text != "future/door(x, 7)" {
 		t.Errorf("an unknown code is shown as %q", got.Text)
 	}
 }

@@ -20,7 +20,7 @@ func (s *Server) surviveFaults(next http.Handler) http.Handler {
 				s.respond(w, nil, reason.New("damage/cache"))
 			default:
 				if p != http.ErrAbortHandler {
-					s.node.LogPanic(p)
+					s.Node.LogPanic(p)
 				}
 				if p == http.ErrAbortHandler || w.Header().Get("Content-Type") != "" { // the response has begun
 					panic(http.ErrAbortHandler)

@@ -44,13 +44,6 @@ func (pr *Presenter) OnBehalfOfOwner(owner string) (_ *Presenter, err error) {
 	return &theirs, err
 }
 
-// WithAccount returns the user's status with the balances and tasks of the account that v shows.
-func (pr *Presenter) WithAccount(own Status) Status {
-	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, pr.balances(pr.Me.ID)
-	pr.fillTasks(&own)
-	return own
-}
-
 // Acted names both people behind something that a helper did.
 type Acted struct {
 	Helper Who    `json:"helper"`
@@ -66,11 +59,11 @@ func (a *Acted) HelperName() string {
 	return a.Helper.Name
 }
 
-// acted returns who signed a record, payment, basket or sign-up for owner, or nil if owner did.
-func (pr *Presenter) acted(id, owner record.ID) *Acted {
+// Acted returns who signed a record, payment, basket or sign-up for owner, or nil if owner did.
+func (pr *Presenter) Acted(id, owner record.ID) *Acted {
 	helper, ok := pr.State.People.Acted.Get(id)
 	if !ok {
 		return nil
 	}
-	return &Acted{pr.who(helper), pr.who(owner), pr.localize(reason.New("helper/both", helper, owner)).Text}
+	return &Acted{pr.Who(helper), pr.Who(owner), pr.Localize(reason.New("helper/both", helper, owner)).Text}
 }

@@ -21,9 +21,6 @@ type Endpoint struct {
 	Screened bool // whether it has a [Route.Screen]
 }
 
-// Reference lists all endpoints, including commands.
-func Reference() []Endpoint { return catalog.Endpoints() }
-
 // Endpoints lists the declared routes, and the catalog's commands.
 func (c *Catalog) Endpoints() (all []Endpoint) {
 	for _, r := range new(Server).routes() {

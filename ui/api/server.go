@@ -1,15 +1,15 @@
 // Package api is a node's local interface: JSON over HTTP on a Unix socket that
 // only the node's owner can open, and a Go client for it.
 //
-// Queries are declared as [Route] values and commands ("wishes") in [Commands].
+// Queries are declared as [Route] values and commands ("wishes") in [allapi.Commands].
 // The server and the [Client] share these declarations, so the compiler checks
-// that they agree. [New] serves them; [Call] and [Client.Do] call them. Every
+// that they agree. [allapi.New] serves them; [Call] and [Client.Do] call them. Every
 // response is an object whose field "v" holds [Version], and every failure is an
 // [Error]. A response describes one moment, and long lists are paged.
 //
 // A suffix gives the role of a name. R marks a route, Q the type of its query (the
-// request), and A the type of its answer (the response). For example, [ListingsRoute]
-// takes a [ListingsRequest] and returns a [ListingsResponse].
+// request), and A the type of its answer (the response). For example, [marketapi.ListingsRoute]
+// takes a [marketapi.ListingsRequest] and returns a [marketapi.ListingsResponse].
 package api
 
 import (
@@ -44,9 +44,9 @@ const maxRequestBytes = 21 << 20
 
 // Server serves the API of one node. See [Catalog.Handler].
 type Server struct {
-	node         *node.Node
-	plainSpeaker words.Speaker // renders messages without the co-op's names and units
-	process      Process
+	Node         *node.Node
+	PlainSpeaker words.Speaker // renders messages without the co-op's names and units
+	Process      Process
 	catalog      *Catalog
 }
 
@@ -116,7 +116,7 @@ func (s *Server) handler() http.Handler {
 		}
 		if h := handlers[asked]; h != nil {
 			h.ServeHTTP(w, r)
-			s.node.Probe()
+			s.Node.Probe()
 			return
 		}
 		s.respond(w, nil, reason.New("request/route", r.Method, r.URL.Path))
@@ -172,10 +172,10 @@ func untyped[Q, A any](r Route[Q, A]) untypedRoute {
 //
 //go:noinline
 func serveQuery(r untypedRoute, read func(pr *Presenter, q any) (any, error)) func(*Server) handlerEntry {
-	return serveCall(r, func(s *Server, ctx context.Context, q any) (out any, err error) {
-		asked := s.node.Read(ctx, func(v *view.View) {
+	return serveCall(r, func(ctx context.Context, s *Server, q any) (out any, err error) {
+		asked := s.Node.Read(ctx, func(v *view.View) {
 			var pr *Presenter
-			if pr, err = s.presenterOf(v).OnBehalfOfOwner(node.Behalf(ctx)); err == nil {
+			if pr, err = s.PresenterOf(v).OnBehalfOfOwner(node.Behalf(ctx)); err == nil {
 				out, err = read(pr, q)
 			}
 			if err != nil {
@@ -190,7 +190,7 @@ func serveQuery(r untypedRoute, read func(pr *Presenter, q any) (any, error)) fu
 // are locked.
 //
 //go:noinline
-func serveCall(r untypedRoute, f func(*Server, context.Context, any) (any, error)) func(*Server) handlerEntry {
+func serveCall(r untypedRoute, f func(context.Context, *Server, any) (any, error)) func(*Server) handlerEntry {
 	return func(s *Server) handlerEntry {
 		question, answer := reflect.Zero(r.question).Interface(), reflect.Zero(r.answer).Interface()
 		return handlerEntry{r.method, r.path, r.does, question, answer, false, false, r.guests, r.screened,
@@ -204,7 +204,7 @@ func serveCall(r untypedRoute, f func(*Server, context.Context, any) (any, error
 					s.respond(w, nil, err)
 					return
 				}
-				out, err := f(s, req.Context(), q)
+				out, err := f(req.Context(), s, q)
 				s.respond(w, out, err)
 			})}
 	}
@@ -334,13 +334,13 @@ func (s *Server) commandHandler(row CommandSpec) http.Handler {
 		}
 		cmd, err := row.read(b)
 		if err == nil && row.prepare != nil {
-			cmd, err = row.prepare(s, r.Context(), cmd)
+			cmd, err = row.prepare(r.Context(), s, cmd)
 		}
 		switch {
 		case err != nil:
 			s.respond(w, nil, err)
 		case r.URL.Query().Get("try") != "":
-			s.respond(w, CommandResult{}, s.node.Try(r.Context(), cmd))
+			s.respond(w, CommandResult{}, s.Node.Try(r.Context(), cmd))
 		default:
 			out, err := s.do(r.Context(), cmd)
 			s.respond(w, out, err)
@@ -352,9 +352,9 @@ func (s *Server) commandHandler(row CommandSpec) http.Handler {
 // node's event loop, so no other change can come between them.
 func (s *Server) do(ctx context.Context, cmd command.Command) (out CommandResult, err error) {
 	var said error
-	doubts := s.catalog.DoubtsBefore(s, ctx, cmd)
-	_, err = s.node.Do(ctx, cmd, func(v *view.View, ids []record.ID, refused error) {
-		pr := s.presenterOf(v)
+	doubts := s.catalog.DoubtsBefore(ctx, s, cmd)
+	_, err = s.Node.Do(ctx, cmd, func(v *view.View, ids []record.ID, refused error) {
+		pr := s.PresenterOf(v)
 		if refused != nil {
 			said = pr.Error(refused)
 		} else {
@@ -375,7 +375,7 @@ func (s *Server) respond(w http.ResponseWriter, out any, err error) {
 	if err != nil && !errors.Is(err, errClientGone) {
 		e := (*Error)(nil) // already rendered if it arose while reading the node
 		if !errors.As(err, &e) {
-			e = ErrorIn(err, s.speaker())
+			e = ErrorIn(err, s.Speaker())
 		}
 		w.WriteHeader(httpStatus[e.Status])
 		_ = writeVersioned(w, map[string]*Error{"error": e}) // an Error always encodes
@@ -420,16 +420,16 @@ func versionPrefix(object []byte) []byte {
 	return []byte(`{"v":2,`)
 }
 
-// speaker returns a message renderer that uses the co-op's names and units, if
+// Speaker returns a message renderer that uses the co-op's names and units, if
 // the node knows its co-op.
-func (s *Server) speaker() (out words.Speaker) {
-	out = s.plainSpeaker
-	if s.node == nil {
+func (s *Server) Speaker() (out words.Speaker) {
+	out = s.PlainSpeaker
+	if s.Node == nil {
 		return out
 	}
-	_ = s.node.Read(context.Background(), func(v *view.View) {
+	_ = s.Node.Read(context.Background(), func(v *view.View) {
 		if v.State != nil {
-			out = s.presenterOf(v).speaker
+			out = s.PresenterOf(v).Speaker
 		}
 	})
 	return out
@@ -437,7 +437,7 @@ func (s *Server) speaker() (out words.Speaker) {
 
 // describeResult describes the result of a command that wrote the given records.
 func (pr *Presenter) describeResult(ids []record.ID) CommandResult {
-	out := CommandResult{IDs: ids, ShutOut: localizeReason(pr.speaker, pr.ShutOut)}
+	out := CommandResult{IDs: ids, ShutOut: LocalizeReason(pr.Speaker, pr.ShutOut)}
 	if len(ids) == 0 {
 		return out
 	}
@@ -452,7 +452,7 @@ func (pr *Presenter) describeResult(ids []record.ID) CommandResult {
 			out.ID = id
 		}
 	}
-	out.Waits = pr.pendingReason(out.ID)
+	out.Waits = pr.PendingReason(out.ID)
 	if ref, held := pr.Coop.History().Find(out.ID); held && pr.Load(ref).Kind == member.KindDevicelessChange {
 		out.ID = ids[0] // a link follows the admission that is the result
 	}
@@ -462,7 +462,7 @@ func (pr *Presenter) describeResult(ids []record.ID) CommandResult {
 	out.Admitted = pr.admittedBy(out.ID)
 	out.Committed = out.Waits == nil
 	if p, ok := payments.PaymentOfRecord(pr.View, out.ID); ok {
-		paid := pr.payment(p)
+		paid := pr.Payment(p)
 		out.Payment = &paid
 	}
 	return out
@@ -483,6 +483,6 @@ func (pr *Presenter) admittedBy(act record.ID) *Who {
 	if !ok {
 		return nil
 	}
-	who := pr.who(m.ID)
+	who := pr.Who(m.ID)
 	return &who
 }

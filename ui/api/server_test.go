@@ -15,7 +15,7 @@ import (
 // sees, and no empty success.
 func TestUnencodableResponseIsAnError(t *testing.T) {
 	w := httptest.NewRecorder()
-	(&Server{plainSpeaker: defaultSpeaker}).respond(w, map[string]any{"time": time.UnixMilli(record.MaxTime + 1).UTC()}, nil)
+	(&Server{PlainSpeaker: DefaultSpeaker}).respond(w, map[string]any{"time": time.UnixMilli(record.MaxTime + 1).UTC()}, nil)
 	var got struct{ Error *Error }
 	if err := json.Unmarshal(w.Body.Bytes(), &got); err != nil {
 		t.Fatalf("%q: %v", w.Body, err)

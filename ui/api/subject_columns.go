@@ -25,57 +25,57 @@ const (
 	ColumnProse   = "prose"
 )
 
-// column declares a [Column]. The test of the translations finds the literals of fields that are called title.
-type column struct{ name, title, kind string }
+// ColumnSpec declares a [Column]. The test of the translations finds the literals of fields that are called title.
+type ColumnSpec struct{ Name, Title, Kind string }
 
-// cell is a column with its text in one row.
-type cell struct {
-	column
-	text string
+// Cell is a column with its text in one row.
+type Cell struct {
+	ColumnSpec
+	Text string
 }
 
 // The columns that several subjects have.
 var (
-	idColumn        = column{name: "id"}
-	titleColumn     = column{name: "title", title: "Title"}
-	nameColumn      = column{name: "name", title: "Name"}
-	personColumn    = column{name: "person", title: "Person"}
-	byColumn        = column{name: "by", title: "Created by"}
-	fundColumn      = column{name: "fund", title: "Fund"}
-	codeColumn      = column{name: "code", title: "Product code"}
-	itemsColumn     = column{name: "items", title: "Details"}
-	noteColumn      = column{name: "note", title: "Note"}
-	decisionColumn  = column{name: "decision", title: "Decision"}
-	recipientColumn = column{name: "to", title: "Recipient"}
-	signersColumn   = column{name: "signed_by", title: "Signed by"}
-	dayColumn       = column{name: "day", title: "Date"}
-	textColumn      = column{name: "text", title: "Text", kind: ColumnProse}
-	timeColumn      = column{name: "time", title: "Date", kind: ColumnTime}
-	startColumn     = column{name: "start", title: "Start date", kind: ColumnTime}
-	untilColumn     = column{name: "until", title: "End date", kind: ColumnTime}
-	statusColumn    = column{name: "status", title: "Status", kind: ColumnKeyword}
-	kindColumn      = column{name: "kind", title: "Type", kind: ColumnKeyword}
-	amountColumn    = column{name: "amount", title: "Amount", kind: ColumnNumber}
-	priceColumn     = column{name: "price", title: "Price", kind: ColumnNumber}
-	quantityColumn  = column{name: "quantity", title: "Quantity", kind: ColumnNumber}
-	balanceColumn   = column{name: "balance", title: "Balance", kind: ColumnNumber}
-	unitColumn      = column{name: "unit", title: "Currency", kind: ColumnUnit}
+	IDColumn        = ColumnSpec{Name: "id"}
+	TitleColumn     = ColumnSpec{Name: "title", Title: "Title"}
+	NameColumn      = ColumnSpec{Name: "name", Title: "Name"}
+	PersonColumn    = ColumnSpec{Name: "person", Title: "Person"}
+	ByColumn        = ColumnSpec{Name: "by", Title: "Created by"}
+	FundColumn      = ColumnSpec{Name: "fund", Title: "Fund"}
+	CodeColumn      = ColumnSpec{Name: "code", Title: "Product code"}
+	ItemsColumn     = ColumnSpec{Name: "items", Title: "Details"}
+	NoteColumn      = ColumnSpec{Name: "note", Title: "Note"}
+	DecisionColumn  = ColumnSpec{Name: "decision", Title: "Decision"}
+	RecipientColumn = ColumnSpec{Name: "to", Title: "Recipient"}
+	SignersColumn   = ColumnSpec{Name: "signed_by", Title: "Signed by"}
+	DayColumn       = ColumnSpec{Name: "day", Title: "Date"}
+	TextColumn      = ColumnSpec{Name: "text", Title: "Text", Kind: ColumnProse}
+	TimeColumn      = ColumnSpec{Name: "time", Title: "Date", Kind: ColumnTime}
+	StartColumn     = ColumnSpec{Name: "start", Title: "Start date", Kind: ColumnTime}
+	UntilColumn     = ColumnSpec{Name: "until", Title: "End date", Kind: ColumnTime}
+	StatusColumn    = ColumnSpec{Name: "status", Title: "Status", Kind: ColumnKeyword}
+	KindColumn      = ColumnSpec{Name: "kind", Title: "Type", Kind: ColumnKeyword}
+	AmountColumn    = ColumnSpec{Name: "amount", Title: "Amount", Kind: ColumnNumber}
+	PriceColumn     = ColumnSpec{Name: "price", Title: "Price", Kind: ColumnNumber}
+	QuantityColumn  = ColumnSpec{Name: "quantity", Title: "Quantity", Kind: ColumnNumber}
+	BalanceColumn   = ColumnSpec{Name: "balance", Title: "Balance", Kind: ColumnNumber}
+	UnitColumn      = ColumnSpec{Name: "unit", Title: "Currency", Kind: ColumnUnit}
 )
 
-// with returns the cell that holds value.
-func (c column) with(value any) cell { return cell{c, cellText(value)} }
+// With returns the cell that holds value.
+func (c ColumnSpec) With(value any) Cell { return Cell{c, CellText(value)} }
 
-// forPrograms returns a cell that only a CSV file has.
-func forPrograms(name string, value any) cell { return column{name: name}.with(value) }
+// ForPrograms returns a cell that only a CSV file has.
+func ForPrograms(name string, value any) Cell { return ColumnSpec{Name: name}.With(value) }
 
-func cellText(value any) string {
+func CellText(value any) string {
 	switch x := value.(type) {
 	case time.Time:
 		return x.UTC().Format(time.RFC3339)
 	case Who:
 		return x.Name
 	case []Who:
-		return joinNames(x)
+		return JoinNames(x)
 	case []string:
 		return strings.Join(x, "; ")
 	case Decision:
@@ -83,69 +83,71 @@ func cellText(value any) string {
 	case Localized:
 		return x.Text
 	case *time.Time:
-		return optionalText(x)
+		return OptionalText(x)
 	case *Who:
-		return optionalText(x)
+		return OptionalText(x)
 	case *Decision:
-		return optionalText(x)
+		return OptionalText(x)
 	case *Localized:
-		return optionalText(x)
+		return OptionalText(x)
 	case *bool:
-		return optionalText(x)
+		return OptionalText(x)
 	case *record.ID:
-		return optionalText(x)
+		return OptionalText(x)
 	}
 	return fmt.Sprint(value)
 }
 
-func optionalText[T any](value *T) string {
+func OptionalText[T any](value *T) string {
 	if value == nil {
 		return ""
 	}
-	return cellText(*value)
+	return CellText(*value)
 }
 
 // keywords has the wording of the cells in columns of the kind [ColumnKeyword].
-var keywords = []column{
-	{name: "true", title: "Yes"}, {name: "false", title: "No"},
-	{name: "member", title: "Member"}, {name: "associate", title: "Guest"}, {name: "resting", title: "Inactive member"},
-	{name: "archive", title: "Archive"}, {name: "left", title: "Former member"}, {name: "expelled", title: "Expelled"},
-	{name: "open", title: "Open"}, {name: "closed", title: "Closed"}, {name: "cancelled", title: "Cancelled"},
-	{name: "entered", title: "Entered"}, {name: "corrected", title: "Corrected"}, {name: "replaced", title: "Replaced"},
-	{name: "passed", title: "Passed"}, {name: "rejected", title: "Rejected"}, {name: "withdrawn", title: "Withdrawn"},
-	{name: "accepted", title: "Accepted"}, {name: "declined", title: "Declined"}, {name: "refused", title: "Declined"},
-	{name: "outdated", title: "Outdated"}, {name: "ended", title: "Ended"}, {name: "used up", title: "Used up"},
-	{name: "taken back", title: "Withdrawn"}, {name: "requested", title: "Requested"},
-	{name: "delivered", title: "Delivered"}, {name: "received", title: "Received"},
-	{name: "returned", title: "Returned"}, {name: "disputed", title: "Disputed"}, {name: "settled", title: "Settled"},
-	{name: "sealed", title: "Not published"}, {name: "withheld", title: "Not published"},
-	{name: "published", title: "Published"}, {name: "hidden", title: "Hidden"}, {name: "erased", title: "Erased"},
-	{name: "incomplete", title: "Incomplete"}, {name: "failed", title: "Minimum not reached"},
-	{name: "unpaid", title: "Not paid"}, {name: "paid", title: "Paid"}, {name: "reversed", title: "Reversed"},
-	{name: "upcoming", title: "Not started"}, {name: "running", title: "In progress"}, {name: "over", title: "Ended"},
-	{name: "confirmed", title: "Confirmed"}, {name: "unsigned", title: "Minutes not signed"},
-	{name: "signed", title: "Minutes signed"}, {name: "planned", title: "Not started"},
-	{name: "started", title: "In progress"}, {name: "done", title: "Carried out"}, {name: "dropped", title: "Ended"},
-	{name: "bank", title: "Bank account"}, {name: "cash", title: "Cash box"}, {name: "waiting", title: "Pending"},
-	{name: "posted", title: "Confirmed"}, {name: "audited", title: "Audited"},
-	{name: "purchase", title: "Purchase"}, {name: "transfer", title: "Transfer"},
-	{name: "dividend", title: "Dividend"}, {name: "redemption", title: "Redemption"},
-	{name: "spent", title: "Not reviewed"}, {name: "approved", title: "Approved"},
-	{name: "waived", title: "Waived"}, {name: "booked", title: "Confirmed"}, {name: "discarded", title: "Discarded"},
-	{name: "asking", title: "Pending"}, {name: "objected", title: "Disputed"}, {name: "correction", title: "Corrected"},
-	{name: "sponsor", title: "Membership admin"}, {name: "treasurer", title: "Treasurer"},
-	{name: "moderator", title: "Moderator"}, {name: "buyer", title: "Buyer"}, {name: "auditor", title: "Auditor"},
-	{name: "scrutineer", title: "Scrutineer"}, {name: "board", title: "Board"},
-	{name: "job-planner", title: "Job planner"},
+var keywords = []ColumnSpec{
+	{Name: "true", Title: "Yes"}, {Name: "false", Title: "No"},
+	{Name: "member", Title: "Member"}, {Name: "associate", Title: "Guest"}, {Name: "resting", Title: "Inactive member"},
+	{Name: "archive", Title: "Archive"}, {Name: "left", Title: "Former member"}, {Name: "expelled", Title: "Expelled"},
+	{Name: "open", Title: "Open"}, {Name: "closed", Title: "Closed"}, {Name: "cancelled", Title: "Cancelled"},
+	{Name: "entered", Title: "Entered"}, {Name: "corrected", Title: "Corrected"}, {Name: "replaced", Title: "Replaced"},
+	{Name: "passed", Title: "Passed"}, {Name: "rejected", Title: "Rejected"}, {Name: "withdrawn", Title: "Withdrawn"},
+	{Name: "accepted", Title: "Accepted"}, {Name: "declined", Title: "Declined"}, {Name: "refused", Title: "Declined"},
+	{Name: "outdated", Title: "Outdated"}, {Name: "ended", Title: "Ended"}, {Name: "used up", Title: "Used up"},
+	{Name: "taken back", Title: "Withdrawn"}, {Name: "requested", Title: "Requested"},
+	{Name: "delivered", Title: "Delivered"}, {Name: "received", Title: "Received"},
+	{Name: "returned", Title: "Returned"}, {Name: "disputed", Title: "Disputed"}, {Name: "settled", Title: "Settled"},
+	{Name: "sealed", Title: "Not published"}, {Name: "withheld", Title: "Not published"},
+	{Name: "published", Title: "Published"}, {Name: "hidden", Title: "Hidden"}, {Name: "erased", Title: "Erased"},
+	{Name: "incomplete", Title: "Incomplete"}, {Name: "failed", Title: "Minimum not reached"},
+	{Name: "unpaid", Title: "Not paid"}, {Name: "paid", Title: "Paid"}, {Name: "reversed", Title: "Reversed"},
+	{Name: "upcoming", Title: "Not started"}, {Name: "running", Title: "In progress"}, {Name: "over", Title: "Ended"},
+	{Name: "confirmed", Title: "Confirmed"}, {Name: "unsigned", Title: "Minutes not signed"},
+	{Name: "signed", Title: "Minutes signed"}, {Name: "planned", Title: "Not started"},
+	{Name: "started", Title: "In progress"}, {Name: "done", Title: "Carried out"}, {Name: "dropped", Title: "Ended"},
+	{Name: "bank", Title: "Bank account"}, {Name: "cash", Title: "Cash box"}, {Name: "waiting", Title: "Pending"},
+	{Name: "posted", Title: "Confirmed"}, {Name: "audited", Title: "Audited"},
+	{Name: "purchase", Title: "Purchase"}, {Name: "transfer", Title: "Transfer"},
+	{Name: "dividend", Title: "Dividend"}, {Name: "redemption", Title: "Redemption"},
+	{Name: "spent", Title: "Not reviewed"}, {Name: "approved", Title: "Approved"},
+	{Name: "waived", Title: "Waived"}, {Name: "booked", Title: "Confirmed"}, {Name: "discarded", Title: "Discarded"},
+	{Name: "asking", Title: "Pending"}, {Name: "objected", Title: "Disputed"}, {Name: "correction", Title: "Corrected"},
+	{Name: "sponsor", Title: "Membership admin"}, {Name: "treasurer", Title: "Treasurer"},
+	{Name: "moderator", Title: "Moderator"}, {Name: "buyer", Title: "Buyer"}, {Name: "auditor", Title: "Auditor"},
+	{Name: "scrutineer", Title: "Scrutineer"}, {Name: "board", Title: "Board"},
+	{Name: "job-planner", Title: "Job planner"},
 }
 
 // KeywordTitle returns the English wording of a cell of the kind [ColumnKeyword], which is also the key of its
 // translations. It returns an unknown keyword unchanged.
 func KeywordTitle(keyword string) string {
 	for _, k := range keywords {
-		if k.name == keyword {
-			return k.title
+		if k.Name == keyword {
+			return k.Title
 		}
 	}
 	return keyword
 }
+
+var AttendanceColumn = ColumnSpec{Name: "attended", Title: "Attendance"}

@@ -12,123 +12,123 @@ import (
 	"coop/crdt/table"
 )
 
-// A row is one item of a [subjectTable]. Its JSON form has the item in full.
-type row interface {
-	// cells returns the item for a spreadsheet, or nil if a spreadsheet omits it. It must accept a zero row.
-	cells() []cell
+// A Row is one item of a [SubjectTable]. Its JSON form has the item in full.
+type Row interface {
+	// Cells returns the item for a spreadsheet, or nil if a spreadsheet omits it. It must accept a zero row.
+	Cells() []Cell
 }
 
-// rowWithFiles is a row that has attachments.
-type rowWithFiles interface{ attachments() Attachments }
+// RowWithFiles is a row that has attachments.
+type RowWithFiles interface{ RowFiles() Attachments }
 
-// rowPage is a page of a table while it is being read.
-type rowPage struct {
+// RowPage is a page of a table while it is being read.
+type RowPage struct {
 	Page
-	rows []row
-	next string // the cursor of the following page, or empty
+	Rows []Row
+	Next string // the cursor of the following page, or empty
 }
 
-// maxLongItems is the page size for items that may have thousands of parts, such as orders. It bounds how long one
+// MaxLongItems is the page size for items that may have thousands of parts, such as orders. It bounds how long one
 // page holds up the node.
-const maxLongItems = 10
+const MaxLongItems = 10
 
-func (p *rowPage) add(r row) { p.rows = append(p.rows, r) }
+func (p *RowPage) Add(r Row) { p.Rows = append(p.Rows, r) }
 
-// limitSize lowers the page size to n.
-func (p *rowPage) limitSize(n int) *rowPage {
+// LimitSize lowers the page size to n.
+func (p *RowPage) LimitSize(n int) *RowPage {
 	if p.Limit == 0 || p.Limit > n {
 		p.Limit = n
 	}
 	return p
 }
 
-// addPage adds the result of a query that does its own paging.
-func addPage[T row](p *rowPage, rows []T, next string, err error) error {
+// AddPage adds the result of a query that does its own paging.
+func AddPage[T Row](p *RowPage, rows []T, next string, err error) error {
 	for _, r := range rows {
-		p.add(r)
+		p.Add(r)
 	}
-	p.next = next
+	p.Next = next
 	return err
 }
 
-// rankedID is a position in the order of [eachInPage].
-type rankedID struct {
-	rank int64
-	id   record.ID
+// RankedID is a position in the order of [EachInPage].
+type RankedID struct {
+	Rank int64
+	Id   record.ID
 }
 
-func (a rankedID) compare(b rankedID) int {
-	return cmp.Or(cmp.Compare(b.rank, a.rank), a.id.Compare(b.id))
+func (a RankedID) Compare(b RankedID) int {
+	return cmp.Or(cmp.Compare(b.Rank, a.Rank), a.Id.Compare(b.Id))
 }
 
-// String returns the cursor that [parseRankedID] reads.
-func (a rankedID) String() string { return fmt.Sprintf("%d.%s", a.rank, a.id) }
+// String returns the cursor that [ParseRankedID] reads.
+func (a RankedID) String() string { return fmt.Sprintf("%d.%s", a.Rank, a.Id) }
 
-func parseRankedID(cursor string) (rankedID, error) {
+func ParseRankedID(cursor string) (RankedID, error) {
 	number, name, _ := strings.Cut(cursor, ".")
 	rank, badRank := strconv.ParseInt(number, 10, 64)
 	id, badID := record.ParseID(name)
 	if badRank != nil || badID != nil {
-		return rankedID{}, reason.New("export/cursor", cursor)
+		return RankedID{}, reason.New("export/cursor", cursor)
 	}
-	return rankedID{rank, id}, nil
+	return RankedID{rank, id}, nil
 }
 
-// offerRanked offers the wanted rows of a sorted list, from the cursor on, until they would fill the page.
-func offerRanked(page *pager[rankedID], sorted []rankedID, wanted func(record.ID) bool) {
-	if page.after != nil {
-		sorted = sorted[sort.Search(len(sorted), func(i int) bool { return sorted[i].compare(*page.after) > 0 }):]
+// OfferRanked offers the wanted rows of a sorted list, from the cursor on, until they would fill the page.
+func OfferRanked(page *Pager[RankedID], sorted []RankedID, wanted func(record.ID) bool) {
+	if page.After != nil {
+		sorted = sorted[sort.Search(len(sorted), func(i int) bool { return sorted[i].Compare(*page.After) > 0 }):]
 	}
-	for i, offered := 0, 0; i < len(sorted) && offered <= page.size; i++ {
-		if wanted(sorted[i].id) {
-			page.offer(sorted[i])
+	for i, offered := 0, 0; i < len(sorted) && offered <= page.Size; i++ {
+		if wanted(sorted[i].Id) {
+			page.Offer(sorted[i])
 			offered++
 		}
 	}
 }
 
-// convertRanked is like [convertPage] for a page whose cursor is a [rankedID].
-func convertRanked[A any](page *pager[rankedID], show func(record.ID) A) (all []A, next string) {
-	chosen, more := page.result()
+// ConvertRanked is like [ConvertPage] for a page whose cursor is a [RankedID].
+func ConvertRanked[A any](page *Pager[RankedID], show func(record.ID) A) (all []A, next string) {
+	chosen, more := page.Result()
 	if more {
 		next = chosen[len(chosen)-1].String()
 	}
-	return convertAll(chosen, func(at rankedID) A { return show(at.id) }), next
+	return ConvertAll(chosen, func(at RankedID) A { return show(at.Id) }), next
 }
 
-// eachInPage calls add for one page of the items in t, highest rank first. A nil rank sorts by ID alone. The cursor
+// EachInPage calls add for one page of the items in t, highest rank first. A nil rank sorts by ID alone. The cursor
 // holds a position, so it stays valid if its item is removed between pages.
-func eachInPage[V any](
-	p *rowPage, t table.Table[record.ID, V], rank func(V) int64, add func(record.ID, V) error,
+func EachInPage[V any](
+	p *RowPage, t table.Table[record.ID, V], rank func(V) int64, add func(record.ID, V) error,
 ) error {
-	page, err := newPager(p.Page, rankedID.compare, parseRankedID)
+	page, err := NewPager(p.Page, RankedID.Compare, ParseRankedID)
 	if err != nil {
 		return err
 	}
 	for id, item := range t.All() {
-		at := rankedID{id: id}
+		at := RankedID{Id: id}
 		if rank != nil {
-			at.rank = rank(item)
+			at.Rank = rank(item)
 		}
-		page.offer(at)
+		page.Offer(at)
 	}
-	chosen, more := page.result()
+	chosen, more := page.Result()
 	for _, at := range chosen {
-		item, _ := t.Get(at.id)
-		if err := add(at.id, item); err != nil {
+		item, _ := t.Get(at.Id)
+		if err := add(at.Id, item); err != nil {
 			return err
 		}
 		if more {
-			p.next = at.String()
+			p.Next = at.String()
 		}
 	}
 	return nil
 }
 
-// addRows is like [eachInPage] for items that have one row each.
-func addRows[V any, R row](p *rowPage, t table.Table[record.ID, V], rank func(V) int64, show func(V) R) error {
-	return eachInPage(p, t, rank, func(_ record.ID, item V) error {
-		p.add(show(item))
+// AddRows is like [EachInPage] for items that have one row each.
+func AddRows[V any, R Row](p *RowPage, t table.Table[record.ID, V], rank func(V) int64, show func(V) R) error {
+	return EachInPage(p, t, rank, func(_ record.ID, item V) error {
+		p.Add(show(item))
 		return nil
 	})
 }

@@ -30,42 +30,31 @@ type LeftBehind struct {
 	Open  int    `json:"open"` // how many of them are unfinished or still in force
 }
 
-// A fate counts the items of a table that a successor does not get.
-type fate func(Predecessor) leftItems
+// A SuccessorFate counts the items of a table that a successor does not get.
+type SuccessorFate func(Predecessor) LeftItems
 
-type leftItems struct{ count, open int }
+type LeftItems struct{ Count, Open int }
 
-// carriedOver is the fate of a table whose items all continue in a successor.
-func carriedOver(Predecessor) leftItems { return leftItems{} }
+// CarriedOver is the fate of a table whose items all continue in a successor.
+func CarriedOver(Predecessor) LeftItems { return LeftItems{} }
 
-// countedWithParent is the fate of a table that lists the parts of another table's items, as baskets are of orders.
-func countedWithParent(Predecessor) leftItems { return leftItems{} }
+// CountedWithParent is the fate of a table that lists the parts of another table's items, as baskets are of orders.
+func CountedWithParent(Predecessor) LeftItems { return LeftItems{} }
 
-// allInForce counts n items that are all unfinished or still in force.
-func allInForce(n int) leftItems { return leftItems{n, n} }
+// AllInForce counts n items that are all unfinished or still in force.
+func AllInForce(n int) LeftItems { return LeftItems{n, n} }
 
-func (l *leftItems) add(open bool) {
-	l.count++
+func (l *LeftItems) Add(open bool) {
+	l.Count++
 	if open {
-		l.open++
+		l.Open++
 	}
 }
 
-// countItems counts all items, and those that are open.
-func countItems[K, V any](items iter.Seq2[K, V], open func(V) bool) (l leftItems) {
+// CountItems counts all items, and those that are open.
+func CountItems[K, V any](items iter.Seq2[K, V], open func(V) bool) (l LeftItems) {
 	for _, item := range items {
-		l.add(open(item))
+		l.Add(open(item))
 	}
 	return l
-}
-
-// LeftBehind lists the tables that have items which the successor does not get.
-func (p Predecessor) LeftBehind() []LeftBehind {
-	all := []LeftBehind{}
-	for _, t := range allTables() {
-		if l := t.successor(p); l.count > 0 {
-			all = append(all, LeftBehind{Name: t.name, Title: t.title, Count: l.count, Open: l.open})
-		}
-	}
-	return all
 }

@@ -4,11 +4,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"coop/crdt/reason"
-	"coop/node/command"
 	"coop/node/format/charset"
-	"coop/node/service"
-	"coop/node/service/years"
 )
 
 // TableQuestion is a doubt about a table, with the answers that settle it.
@@ -92,19 +88,4 @@ func argument[T any](s Localized, i int) (zero T) {
 		return zero
 	}
 	return value
-}
-
-// tableWarnings returns what was guessed about the table of a command, and what is doubtful about an opening sheet.
-func (pr *Presenter) tableWarnings(cmd command.Command) []*Localized {
-	var all []*reason.Reason
-	switch cmd := cmd.(type) {
-	case years.ProposeOpening:
-		cmd, all, _ = cmd.ReadTable(pr.View) // the command has succeeded
-		if b, err := cmd.Body(service.NewAuthor(pr.View)); err == nil {
-			all = append(all, service.OpeningWarnings(pr.View, b)...)
-		}
-	case interface{ TableWarnings() []*reason.Reason }:
-		all = cmd.TableWarnings()
-	}
-	return appendEach(nil, all, pr.localize)
 }

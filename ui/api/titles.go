@@ -17,11 +17,11 @@ import (
 // AutomaticTitle returns the title for a proposal whose author typed none: a description of its effects in the
 // view's language. [Presenter.DisplayTitle] recognizes such titles.
 func (pr *Presenter) AutomaticTitle(effects []proposal.Effect) string {
-	return pr.describeEffects(pr.language, effects)
+	return pr.DescribeEffects(pr.Language, effects)
 }
 
-// itemTitle returns the signed title of p, but tells a meeting's vote on an amendment from the one on its motion.
-func (pr *Presenter) itemTitle(p proposal.Proposal) string {
+// ItemTitle returns the signed title of p, but tells a meeting's vote on an amendment from the one on its motion.
+func (pr *Presenter) ItemTitle(p proposal.Proposal) string {
 	s := pr.State.Proposals
 	motion, amends := s.Proposals.Get(s.AmendedBy(p.ID))
 	if !amends {
@@ -30,9 +30,9 @@ func (pr *Presenter) itemTitle(p proposal.Proposal) string {
 	unrelated := func(id record.ID) bool { return s.AmendedBy(id) != motion.ID }
 	number := slices.Index(slices.DeleteFunc(s.PollsOfMeeting(s.PollOf(p.ID).Meeting), unrelated), p.ID) + 1
 	if p.Title != motion.Title {
-		return pr.label(reason.New("room/amendment-titled", number, p.Title))
+		return pr.Label(reason.New("room/amendment-titled", number, p.Title))
 	}
-	return pr.label(reason.New("room/amendment-to", number, p.Title))
+	return pr.Label(reason.New("room/amendment-to", number, p.Title))
 }
 
 // DisplayTitle returns the title to show for a proposal. An automatic title that was signed in another language is
@@ -41,20 +41,20 @@ func (pr *Presenter) itemTitle(p proposal.Proposal) string {
 // A proposal does not record that its title is automatic, so a title counts as automatic if it describes exactly
 // the proposal's effects. It no longer does after someone whom it names has changed their name.
 func (pr *Presenter) DisplayTitle(p proposal.Proposal) string {
-	if title := pr.itemTitle(p); len(p.Effects) == 0 || title != p.Title {
+	if title := pr.ItemTitle(p); len(p.Effects) == 0 || title != p.Title {
 		return title
 	}
-	if pr.language.Tag != words.English.Tag && pr.isCommandLineTitle(p) {
+	if pr.Language.Tag != words.English.Tag && pr.isCommandLineTitle(p) {
 		return pr.AutomaticTitle(p.Effects)
 	}
-	if pr.languageOfTitle(p) != nil {
+	if pr.LanguageOfTitle(p) != nil {
 		return pr.AutomaticTitle(p.Effects)
 	}
 	return p.Title
 }
 
-// languageOfTitle returns the language in which a proposal's title describes its effects, or nil.
-func (pr *Presenter) languageOfTitle(p proposal.Proposal) *words.Language {
+// LanguageOfTitle returns the language in which a proposal's title describes its effects, or nil.
+func (pr *Presenter) LanguageOfTitle(p proposal.Proposal) *words.Language {
 	// A signed title may have an effect's whole sentence, which calls a bylaw by its key.
 	whole := func(e proposal.Effect) *reason.Reason { return e.Says(pr.State.Ledger) }
 	shortens := slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
@@ -62,7 +62,7 @@ func (pr *Presenter) languageOfTitle(p proposal.Proposal) *words.Language {
 	})
 	// The API's English differs from that of the pages in how it writes amounts.
 	for _, language := range append([]*words.Language{words.English}, words.Languages()...) {
-		if sameTitle(p.Title, pr.describeEffects(language, p.Effects)) ||
+		if sameTitle(p.Title, pr.DescribeEffects(language, p.Effects)) ||
 			(shortens && sameTitle(p.Title, pr.joinEffects(language, p.Effects, whole))) {
 			return language
 		}
@@ -70,9 +70,9 @@ func (pr *Presenter) languageOfTitle(p proposal.Proposal) *words.Language {
 	return nil
 }
 
-// describeEffects joins the descriptions of effects into one line that fits a title.
-func (pr *Presenter) describeEffects(language *words.Language, effects []proposal.Effect) string {
-	return pr.joinEffects(language, effects, pr.effectTitle)
+// DescribeEffects joins the descriptions of effects into one line that fits a title.
+func (pr *Presenter) DescribeEffects(language *words.Language, effects []proposal.Effect) string {
+	return pr.joinEffects(language, effects, pr.EffectTitle)
 }
 
 func (pr *Presenter) joinEffects(
@@ -101,7 +101,7 @@ func (pr *Presenter) joinEffects(
 // namesInTitle returns how many of the people a title can name at most.
 func (pr *Presenter) namesInTitle(people []record.ID) (n int) {
 	for length := 0; n < len(people) && length <= proposal.MaxTitleLen; n++ {
-		length += utf8.RuneCountInString(pr.labels.Name(people[n])) + len(", ")
+		length += utf8.RuneCountInString(pr.Names.Name(people[n])) + len(", ")
 	}
 	return n
 }
@@ -115,7 +115,7 @@ func (pr *Presenter) titleSpeaker(language *words.Language) words.Speaker {
 		return speaker
 	}
 	called := language.Calling(pr.Nouns)
-	labels := *pr.labels
+	labels := *pr.Names
 	labels.Word = called.Sentence
 	speaker = coopSpeaker(pr.View, &labels, words.Speaker{Language: called})
 	speaker.Device = func(key record.Key) string {

@@ -8,8 +8,8 @@ import (
 	"coop/crdt/rules/proposal"
 )
 
-// effectTitle is like [proposal.Effect.Says], but uses words for the bylaws that it calls by their keys.
-func (pr *Presenter) effectTitle(e proposal.Effect) *reason.Reason {
+// EffectTitle is like [proposal.Effect.Says], but uses words for the bylaws that it calls by their keys.
+func (pr *Presenter) EffectTitle(e proposal.Effect) *reason.Reason {
 	says := e.Says(pr.State.Ledger)
 	if e.Kind == proposal.EffectNetwork {
 		return networkTitle(proposal.BodyOf[network.Terms](e))

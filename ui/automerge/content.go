@@ -11,6 +11,9 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/automerge/engine"
 )
 
@@ -43,7 +46,7 @@ func isVisible(pr *api.Presenter, k key) bool {
 			return pr.State.Texts.Has(k.id())
 		}
 		return view.Derive(pr.View, "bridge shows "+name, stampOf(pr, k), func() bool {
-			_, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: name})
+			_, err := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: name})
 			return err == nil
 		})
 	case proposals:
@@ -139,7 +142,7 @@ func (c *content) fillText(pr *api.Presenter, id record.ID, last shown) {
 }
 
 func listingFields(pr *api.Presenter, id record.ID) (engine.Fields, error) {
-	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: id.String()})
+	l, err := marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	stored, _ := pr.State.Listings.Get(id)
 	return engine.Fields{
 		"@schema": listing.SchemaName, "id": id, "owner": l.Owner, "mine": l.Mine, "conflicts": orEmpty(l.Apart),
@@ -158,14 +161,14 @@ func photoNames(l listing.Listing) []string {
 }
 
 func draftFields(pr *api.Presenter, id record.ID) (engine.Fields, error) {
-	d, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()})
+	d, err := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	return engine.Fields{
 		"@schema": "draft", "id": id, "owner": d.Owner, "title": d.Title, "conflicts": orEmpty(d.Apart),
 	}, err
 }
 
 func proposalFields(pr *api.Presenter, id record.ID) (engine.Fields, error) {
-	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: id.String()})
+	p, err := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	votes := []engine.Fields{}
 	for _, vote := range p.Votes {
 		votes = append(votes, engine.Fields{
@@ -186,7 +189,7 @@ func (c *content) fillMonth(pr *api.Presenter, month string) {
 		if monthOf(stored.Time) != month {
 			continue
 		}
-		p, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: id.String()})
+		p, err := booksapi.PaymentRoute.Answer(pr, api.IDRequest{ID: id.String()})
 		if err != nil {
 			c.withheld = append(c.withheld, id)
 			continue

@@ -15,6 +15,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // This file turns new values into records. Each value passes through the command that the pages use for it.
@@ -34,7 +35,7 @@ func (p *planner) checkWritable(field string) error {
 	case p.section == drafts && field == textField:
 		return nil
 	case p.section == drafts && field == "title":
-		d, err := api.DraftRoute.Answer(p.pr, api.IDRequest{ID: p.doc.String()})
+		d, err := decideapi.DraftRoute.Answer(p.pr, api.IDRequest{ID: p.doc.String()})
 		if d.Proposal == nil && !p.pr.State.Meetings.Drafts.Has(p.doc) {
 			return err
 		}

@@ -23,6 +23,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/automerge/engine"
 )
 
@@ -45,7 +46,7 @@ func TestEditIsSignedOnTheVersionThatTheAppSaw(t *testing.T) {
 	watcher.await("18 euro")
 	a.connect()
 	a.await(`"value":"15"`, `"value":"18"`, `"problems":[]`)
-	eventually(t, func() any { return ask(bo, api.DraftRoute, id).Text }, " / ")
+	eventually(t, func() any { return ask(bo, decideapi.DraftRoute, id).Text }, " / ")
 	merged := mergedText(ana, id)
 	a.await(textIs(merged))
 	watcher.await(textIs(merged))
@@ -151,7 +152,7 @@ func TestFieldsAreSignedAtOnceAndThenInBatches(t *testing.T) {
 	r.step.Store(0)
 	id := r.Does(barn)
 	a, watcher := r.open(drafts, id), r.open(drafts, id)
-	title := func() any { return ask(r.House, api.DraftRoute, id).Title }
+	title := func() any { return ask(r.House, decideapi.DraftRoute, id).Title }
 	a.set("S", "title")
 	eventually(t, title, `"S"`)
 	for _, typed := range []string{"Sh", "She", "Shed"} {
@@ -181,7 +182,7 @@ func TestAssigningAWholeTextKeepsWhatOthersWrote(t *testing.T) {
 		rewrite(r.House, id, step.from, step.to)
 		a.connect()
 		awaitDraft(t, r.House, id, step.afterBoth)
-		a.await(textIs(step.afterBoth), ask(r.House, api.DraftRoute, id).Version[0].String(), `"problems":[]`)
+		a.await(textIs(step.afterBoth), ask(r.House, decideapi.DraftRoute, id).Version[0].String(), `"problems":[]`)
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"coop/crdt/record"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/automerge/engine"
 )
 
@@ -28,7 +30,7 @@ func (b *Bridge) Export(ctx context.Context, typed string) ([]byte, error) {
 		notes["edits"] = describeEdits(pr, pr.Coop.Library().History(id))
 		if p, none := view.FindProposal(pr.State, typed); none == nil {
 			notes["proposal"], err = proposalFields(pr, p.ID)
-		} else if d, _ := api.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()}); d.Proposal != nil {
+		} else if d, _ := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()}); d.Proposal != nil {
 			notes["proposal"], err = proposalFields(pr, d.Proposal.ID)
 		}
 		return err
@@ -74,8 +76,8 @@ func (b *Bridge) Import(ctx context.Context, typed string, file []byte) (out Imp
 	}
 	if err == nil {
 		err = b.read(func(pr *api.Presenter) error {
-			l, _ := api.ListingRoute.Answer(pr, api.IDRequest{ID: k.id().String()}) // it is one of the two
-			d, _ := api.DraftRoute.Answer(pr, api.IDRequest{ID: k.id().String()})
+			l, _ := marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: k.id().String()}) // it is one of the two
+			d, _ := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: k.id().String()})
 			out.Conflicts = out.Conflicts || len(l.Apart)+len(d.Apart) > 0
 			return nil
 		})

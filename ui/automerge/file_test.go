@@ -13,6 +13,8 @@ import (
 	"coop/internal/lab/nodetest"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/decideapi"
 	"coop/ui/words"
 )
 
@@ -44,7 +46,7 @@ func TestImportMergesEachEditOnce(t *testing.T) {
 	load(fresh, 0)
 	out := load(editFile(fresh, "old", "red"), 1)
 	if !out.Conflicts {
-		t.Errorf("there is no conflict in %q", ask(ana, api.DraftRoute, id).Text)
+		t.Errorf("there is no conflict in %q", ask(ana, decideapi.DraftRoute, id).Text)
 	}
 	joined := regexp.MustCompile(`for \d+`).FindString(jsonOf(contentOfFile(out.File)))
 	if load(editFile(out.File, joined, "for 60"), 1).Conflicts {
@@ -87,9 +89,9 @@ func TestExportAddsAuthorsAndVotesToTheReleasedFile(t *testing.T) {
 	r := newRig(t, alone(t))
 	id := r.Does(decide.OpenProposal{Title: "Flour", Text: "Buy it."})
 	r.Votes(id, proposal.Yes)
-	client, q := api.Direct(r.bridge.Handler(api.New(r.Node, words.English, api.Process{}))), api.IDRequest{ID: id.String()}
+	client, q := api.Direct(r.bridge.Handler(allapi.New(r.Node, words.English, api.Process{}))), api.IDRequest{ID: id.String()}
 	file := must(api.Call(t.Context(), client, ExportR, q)).Automerge
-	if !bytes.HasPrefix(file, must(api.Call(t.Context(), client, api.DocumentRoute, q)).Automerge) {
+	if !bytes.HasPrefix(file, must(api.Call(t.Context(), client, allapi.DocumentRoute, q)).Automerge) {
 		t.Error("the file does not start with the changes of the records")
 	}
 	eventually(t, func() any { return contentOfFile(file) }, `"name":"Ana"},"time":"2`, `"option":"yes"`, `"cast":1`)

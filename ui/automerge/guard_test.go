@@ -18,7 +18,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/node/service/payments"
-	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func TestForbiddenEditIsUndoneAndExplained(t *testing.T) {
@@ -76,7 +76,7 @@ func TestForbiddenEditIsUndoneAndExplained(t *testing.T) {
 	a.set("closed", "status")
 	a.set("2,5 euro", "price")
 	a.connect()
-	eventually(t, func() any { return ask(bo, api.ListingRoute, own) }, `"status":"closed"`, `"price":"2.5`)
+	eventually(t, func() any { return ask(bo, marketapi.ListingRoute, own) }, `"status":"closed"`, `"price":"2.5`)
 }
 
 func TestOnlyLocalAppsWithTheTokenConnect(t *testing.T) {

@@ -29,6 +29,8 @@ import (
 	"coop/node/service/market"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/automerge/engine"
 )
 
@@ -113,8 +115,8 @@ func TestStockClientAndTwoMembersEditADraft(t *testing.T) {
 	r.step.Store(int64(minRest))
 	js.do("replace", url, "month", "year")
 	street.Meet(ana, bo, cleo)
-	eventually(t, func() any { return ask(ana, api.DraftRoute, id) }, "year", "mill")
-	text := ask(ana, api.DraftRoute, id).Text
+	eventually(t, func() any { return ask(ana, decideapi.DraftRoute, id) }, "year", "mill")
+	text := ask(ana, decideapi.DraftRoute, id).Text
 	want := "We 👩‍🌾 all 🌾 buy the red 🏠 barn for 15 / 18 euro a year. Two keys 🔑 are at the mill 🇪🇸."
 	if strings.Replace(text, "18 / 15", "15 / 18", 1) != want {
 		t.Errorf("the text is %q", text)
@@ -165,7 +167,7 @@ func TestStockClientAndTwoDevicesEditAListingAtRandom(t *testing.T) {
 				continue
 			}
 			cmd := market.EditListing{ID: id.String()}
-			check(convert(engine.Fields{field: value, "tags": append(orEmpty(ask(h, api.ListingRoute, id).Tags), tag)}, &cmd))
+			check(convert(engine.Fields{field: value, "tags": append(orEmpty(ask(h, marketapi.ListingRoute, id).Tags), tag)}, &cmd))
 			h.Does(cmd)
 		}
 		if round%3 == 1 {
@@ -180,9 +182,9 @@ func TestStockClientAndTwoDevicesEditAListingAtRandom(t *testing.T) {
 		for _, i := range random.Perm(len(steps)) {
 			steps[i]()
 		}
-		eventually(t, func() any { return ask(all[2], api.ListingRoute, id) }, tags...)
+		eventually(t, func() any { return ask(all[2], marketapi.ListingRoute, id) }, tags...)
 		nodetest.AwaitSame(all...)
-		l := ask(all[1], api.ListingRoute, id)
+		l := ask(all[1], marketapi.ListingRoute, id)
 		var shown engine.Fields
 		check(convert(l, &shown))
 		js.await(url, jsonOf(l.Tags), textIs("Fresh"+strings.Repeat(" 🐔", round+1)+"."), `"problems":[]`)

@@ -28,6 +28,7 @@ import (
 	"coop/node/service/market"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/automerge/engine"
 	"coop/ui/words"
 )
@@ -183,7 +184,7 @@ func offer(title string) market.AddListing {
 
 // rewrite edits a draft as its page does.
 func rewrite(h *nodetest.House, id record.ID, from, to string) {
-	d := ask(h, api.DraftRoute, id)
+	d := ask(h, decideapi.DraftRoute, id)
 	h.Does(decide.EditText{Draft: id.String(), Base: d.Version, Text: strings.Replace(d.Text, from, to, 1)})
 }
 
@@ -197,7 +198,7 @@ func mergedText(h *nodetest.House, id record.ID) string {
 
 func awaitDraft(t testing.TB, h *nodetest.House, id record.ID, text string) {
 	t.Helper()
-	eventually(t, func() any { return ask(h, api.DraftRoute, id) }, textIs(text))
+	eventually(t, func() any { return ask(h, decideapi.DraftRoute, id) }, textIs(text))
 }
 
 // app is a client in Go with one document.

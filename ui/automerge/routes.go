@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -17,7 +18,7 @@ var (
 	ServeR  = api.Stream[api.Nothing, Address]{Path: "internal/automerge/serve"}
 	StartR  = api.Upload[api.Nothing, Address]{Path: "internal/automerge/start"}
 	StopR   = api.Upload[api.Nothing, Stopped]{Path: "internal/automerge/stop"}
-	ExportR = api.Route[api.IDRequest, api.DocumentResponse]{Path: "internal/automerge/export"}
+	ExportR = api.Route[api.IDRequest, allapi.DocumentResponse]{Path: "internal/automerge/export"}
 	ImportR = api.Upload[api.IDRequest, Imported]{Path: "internal/automerge/import"}
 )
 
@@ -50,7 +51,7 @@ func (b *Bridge) Handler(next http.Handler) http.Handler {
 			b.respond(w, r, Stopped{WasOn: wasOn}, err)
 		case api.Base + ExportR.Path:
 			file, err := b.Export(r.Context(), r.URL.Query().Get("id"))
-			b.respond(w, r, api.DocumentResponse{Automerge: file}, err)
+			b.respond(w, r, allapi.DocumentResponse{Automerge: file}, err)
 		case api.Base + ImportR.Path:
 			var out Imported
 			file, err := io.ReadAll(io.LimitReader(r.Body, MaxInputBytes+1))

@@ -10,18 +10,18 @@ import (
 	"testing"
 	"time"
 
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
-func farmShop() api.PublicSiteResponse {
+func farmShop() ordersapi.PublicSiteResponse {
 	closes := time.Date(2099, 1, 7, 19, 0, 0, 0, time.UTC)
-	p := api.PublicProduct{Unit: "euro", Decimals: 2, Step: 1, Ordered: true, Producer: "Mill Farm", ClosesAt: closes,
+	p := ordersapi.PublicProduct{Unit: "euro", Decimals: 2, Step: 1, Ordered: true, Producer: "Mill Farm", ClosesAt: closes,
 		Pickup: closes.Add(44 * time.Hour)}
 	bread, cheese := p, p
 	bread.Key, bread.Title, bread.Category, bread.Price, bread.Minor, bread.Left = "bread", "Bread", "Bakery", "4.50", 450, new(int64(2))
 	cheese.Key, cheese.Title, cheese.Category, cheese.Price, cheese.Minor, cheese.Weighed = "cheese", "Cheese", "Dairy", "20.00", 2000, true
-	return api.PublicSiteResponse{Hosted: true, Language: "en", TimeZone: "Europe/Berlin", Name: "Willow",
-		Products: []api.PublicProduct{bread, cheese}}
+	return ordersapi.PublicSiteResponse{Hosted: true, Language: "en", TimeZone: "Europe/Berlin", Name: "Willow",
+		Products: []ordersapi.PublicProduct{bread, cheese}}
 }
 
 func TestFrontPageHasDatesAndNamesUTC(t *testing.T) {
@@ -37,13 +37,13 @@ func TestCartKeepsEachQuantityWithItsDay(t *testing.T) {
 	content := farmShop()
 	thursday, saturday := content.Products[0], content.Products[0]
 	thursday.CartKey, saturday.Key, saturday.CartKey = "thu", "other", "sat"
-	content.Products = []api.PublicProduct{thursday, saturday}
+	content.Products = []ordersapi.PublicProduct{thursday, saturday}
 	var taken []Request
 	host := Host{Take: func(_ *http.Request, r Request) error { taken = append(taken, r); return nil }}
 	call(t, host.Handler(content, nil), "GET", "/", "", 200, `name="q-thu"`, `name="q-sat"`)
 
 	saturday.Key = thursday.Key // Thursday's deadline has passed
-	content.Products = []api.PublicProduct{saturday}
+	content.Products = []ordersapi.PublicProduct{saturday}
 	shop := host.Handler(content, nil)
 	call(t, shop, "POST", "/order", "q-thu=1"+customer, 400, "no longer available", "Your cart is empty.")
 	call(t, shop, "POST", "/order", "q-thu=1&q-sat=2"+customer, 400, "no longer available", `value="2"`)
@@ -55,16 +55,16 @@ func TestCartKeepsEachQuantityWithItsDay(t *testing.T) {
 
 func TestCartSpansPagesAndEndsInReceipt(t *testing.T) {
 	var taken []Request
-	receipt := api.PublicReceipt{Status: "received", Name: markup, MayCancel: true}
+	receipt := ordersapi.PublicReceipt{Status: "received", Name: markup, MayCancel: true}
 	host := Host{
 		Take: func(_ *http.Request, r Request) error { taken = append(taken, r); return nil },
-		Receipts: func(_ *http.Request, key string) []api.PublicReceipt {
+		Receipts: func(_ *http.Request, key string) []ordersapi.PublicReceipt {
 			if len(taken) == 0 || key != taken[0].Receipt {
 				return nil
 			}
-			return []api.PublicReceipt{receipt}
+			return []ordersapi.PublicReceipt{receipt}
 		},
-		Cancel: func(*http.Request, string) error { receipt = api.PublicReceipt{Status: "cancelled"}; return nil },
+		Cancel: func(*http.Request, string) error { receipt = ordersapi.PublicReceipt{Status: "cancelled"}; return nil },
 	}
 	content := farmShop()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 func TestShopOpensOnTheNextDayAndJoinsSizes(t *testing.T) {
@@ -17,7 +17,7 @@ func TestShopOpensOnTheNextDayAndJoinsSizes(t *testing.T) {
 	small, later := large, large
 	small.Key, small.Title, small.Measure, small.Minor, small.Text = "small", "Bread, 500 g", "500 g", 250, ""
 	later.Key, later.Pickup = "later", large.Pickup.AddDate(0, 0, 4)
-	content.Products = []api.PublicProduct{{Key: "jam", Title: "Jam", Step: 1}, large, later, small}
+	content.Products = []ordersapi.PublicProduct{{Key: "jam", Title: "Jam", Step: 1}, large, later, small}
 	content.Address = "https://shop.example.org"
 	s, shown := New(content, nil), regexp.MustCompile(`<h3>[^<]*|q-\w+`)
 	for path, want := range map[string]string{
@@ -36,18 +36,18 @@ func TestShopOpensOnTheNextDayAndJoinsSizes(t *testing.T) {
 }
 
 func TestOrderThatIsSentTwiceIsTakenOnce(t *testing.T) {
-	taken, receipts := 0, map[string][]api.PublicReceipt{}
+	taken, receipts := 0, map[string][]ordersapi.PublicReceipt{}
 	host := Host{
 		Take: func(_ *http.Request, r Request) error {
-			taken, receipts[r.Receipt] = taken+1, []api.PublicReceipt{{}}
+			taken, receipts[r.Receipt] = taken+1, []ordersapi.PublicReceipt{{}}
 			return nil
 		},
-		Receipts: func(_ *http.Request, key string) []api.PublicReceipt { return receipts[key] },
+		Receipts: func(_ *http.Request, key string) []ordersapi.PublicReceipt { return receipts[key] },
 	}
 	shop, form := host.Handler(farmShop(), nil), customer+"&token="+tokenOf(nil)
 	call(t, shop, "POST", "/order", "q-bread=1"+form, 303)
 	call(t, shop, "POST", "/order", "q-bread=1"+form, 303)
-	call(t, host.Handler(api.PublicSiteResponse{Hosted: true}, nil), "POST", "/order", "q-bread=1"+form, 303)
+	call(t, host.Handler(ordersapi.PublicSiteResponse{Hosted: true}, nil), "POST", "/order", "q-bread=1"+form, 303)
 	call(t, shop, "POST", "/order", "q-cheese=500"+form, 303)
 	if taken != 2 {
 		t.Errorf("took %d orders, want one of bread and one of cheese", taken)
@@ -85,7 +85,7 @@ func TestEachPlaceHasItsOwnPage(t *testing.T) {
 	content := farmShop()
 	here, there := content.Products[0], content.Products[0]
 	here.Place, there.Place, there.Key = "Bakehouse", "Depot", "there"
-	content.Products = []api.PublicProduct{here, there}
+	content.Products = []ordersapi.PublicProduct{here, there}
 	s := New(content, nil)
 	page := call(t, s, "GET", "/"+s.dayFile(there.Pickup, "Depot"), "", 200, "Bakehouse", "Depot", "product-there")
 	if strings.Contains(page, "product-bread") {

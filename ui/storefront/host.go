@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 const maxFormBytes = 8 << 10
@@ -25,7 +25,7 @@ type Host struct {
 	// [Request.Receipt] are one order that was sent twice.
 	Take func(*http.Request, Request) error
 	// Receipts returns the parts of the order that has a key. Without it, customers get no receipt.
-	Receipts func(r *http.Request, key string) []api.PublicReceipt
+	Receipts func(r *http.Request, key string) []ordersapi.PublicReceipt
 	// Cancel asks the sellers to cancel those parts that still can be. Without it, every cancellation is refused.
 	Cancel func(r *http.Request, key string) error
 	// CancelPart replaces Cancel. It is for the part that has a reference or, if that is empty, for all.
@@ -42,12 +42,12 @@ func (h Host) cancel(r *http.Request, key string) bool {
 }
 
 // Hosted is [Host.Handler] for a host that only takes orders.
-func Hosted(content api.PublicSiteResponse, photos Photos, take func(*http.Request, Request) error) http.Handler {
+func Hosted(content ordersapi.PublicSiteResponse, photos Photos, take func(*http.Request, Request) error) http.Handler {
 	return Host{Take: take}.Handler(content, photos)
 }
 
 // Handler returns the site with its cart, its order form and its receipts.
-func (h Host) Handler(content api.PublicSiteResponse, photos Photos) http.Handler {
+func (h Host) Handler(content ordersapi.PublicSiteResponse, photos Photos) http.Handler {
 	s := New(content, photos)
 	if !content.Hosted {
 		return s
@@ -215,7 +215,7 @@ func (s *Site) serveReceipt(w http.ResponseWriter, r *http.Request, h Host) {
 		s.servePrivate(w, http.StatusNotFound, "notice", p)
 		return
 	}
-	slices.SortStableFunc(p.Receipts, func(a, b api.PublicReceipt) int { return a.Pickup.Compare(b.Pickup) })
+	slices.SortStableFunc(p.Receipts, func(a, b ordersapi.PublicReceipt) int { return a.Pickup.Compare(b.Pickup) })
 	if p.Receipts[0].Status != "received" {
 		p.Title = l.Say("Your order")
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"coop/internal/iso4217"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // addMetadata adds the files for search engines and feed readers. They need absolute addresses.
@@ -75,7 +75,7 @@ func (s *Site) feed() ([]byte, error) {
 	return marshalXML(f)
 }
 
-func anchor(d api.PublicDecision) string {
+func anchor(d ordersapi.PublicDecision) string {
 	return "decision-" + shortHash(fmt.Sprint(d.Opened.UnixMilli(), d.Title))
 }
 

@@ -9,11 +9,11 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/service/orders"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 type product struct {
-	api.PublicProduct
+	ordersapi.PublicProduct
 	Family   *family
 	Pictures []picture
 	Summary  func() string // the start of its text
@@ -26,7 +26,7 @@ type picture struct {
 }
 
 // newProduct adds the files for those of a product's photos that have arrived.
-func (s *Site) newProduct(public api.PublicProduct, photos Photos) *product {
+func (s *Site) newProduct(public ordersapi.PublicProduct, photos Photos) *product {
 	add := func(id record.ID) string {
 		name := "photo-" + shortHash(id.String()) + ".jpg"
 		s.files[name] = func() ([]byte, error) { return photos(id) }

@@ -1,7 +1,7 @@
 // Package storefront renders a co-op's public website and reads its cart and order form.
 //
-// Its only inputs are an [api.PublicSiteResponse] and a customer's own [api.PublicReceipt], so a page cannot show
-// anything else of the co-op's records. Pages have no scripts, and their links are relative.
+// Its only inputs are an [ordersapi.PublicSiteResponse] and a customer's own [ordersapi.PublicReceipt], so a page
+// cannot show anything else of the co-op's records. Pages have no scripts, and their links are relative.
 package storefront
 
 import (
@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/words"
 )
 
@@ -24,7 +24,7 @@ type Photos func(record.ID) ([]byte, error)
 
 // Site is one version of the website. It renders each page on first use, and is safe for concurrent use.
 type Site struct {
-	content   api.PublicSiteResponse
+	content   ordersapi.PublicSiteResponse
 	language  *words.Language
 	zone      *time.Location
 	templates *template.Template
@@ -44,7 +44,7 @@ type link struct{ File, Title string }
 // page is the argument of a template.
 type page struct {
 	link
-	Shop       *api.PublicSiteResponse
+	Shop       *ordersapi.PublicSiteResponse
 	Categories []link
 	Action     string
 	Preview    bool
@@ -55,7 +55,7 @@ type page struct {
 	Text           string // Markdown
 	Form           form
 	Notice         string // what was taken out of the cart
-	Receipts       []api.PublicReceipt
+	Receipts       []ordersapi.PublicReceipt
 
 	Start    string // the first page of its catalogue
 	Day      string // the file of the pickup day whose products it lists
@@ -70,7 +70,7 @@ type page struct {
 }
 
 // New returns the site for any web server. Its forms post to the storefront's address, if that has a host.
-func New(content api.PublicSiteResponse, photos Photos) *Site {
+func New(content ordersapi.PublicSiteResponse, photos Photos) *Site {
 	s := &Site{
 		content: content, language: content.Words(), zone: time.UTC,
 		products: map[string]*product{}, files: map[string]func() ([]byte, error){}, pages: map[string]*page{},
@@ -94,7 +94,7 @@ func New(content api.PublicSiteResponse, photos Photos) *Site {
 }
 
 // Preview returns the site with forms that cannot be sent.
-func Preview(content api.PublicSiteResponse, photos Photos) *Site {
+func Preview(content ordersapi.PublicSiteResponse, photos Photos) *Site {
 	s := New(content, photos)
 	s.preview = true
 	return s

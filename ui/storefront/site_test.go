@@ -14,7 +14,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/text"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 const (
@@ -22,22 +22,22 @@ const (
 	customer = "&name=Zelda&contact=z@example.org"
 )
 
-func bakery() api.PublicSiteResponse {
-	free := func(from, until int, count int64) api.FreeTime {
+func bakery() ordersapi.PublicSiteResponse {
+	free := func(from, until int, count int64) ordersapi.FreeTime {
 		at := func(hour int) time.Time { return time.Date(2099, 1, 5, hour, 0, 0, 0, time.UTC) }
-		return api.FreeTime{From: at(from), Until: at(until), Count: count}
+		return ordersapi.FreeTime{From: at(from), Until: at(until), Count: count}
 	}
-	return api.PublicSiteResponse{
+	return ordersapi.PublicSiteResponse{
 		Address: "https://shop.example.org", Hosted: true, Language: "en", TimeZone: "Europe/Berlin", Name: "Willow",
 		Contact: "Call 555 0100", Legal: markup, Tagline: markup,
-		Products: []api.PublicProduct{
+		Products: []ordersapi.PublicProduct{
 			{Key: "bread", Title: "Bread", Category: "Bakery", Price: "4.50", Unit: "euro", Step: 1, Stock: new(int64(3))},
 			{Key: "cheese", Title: "Cheese", Weighed: true, Step: 250},
 			{Key: "jam", Title: markup, Category: markup, Text: markup, Step: 1, Stock: new(int64(0))},
 			{Key: "fix", Title: "Repair", Step: 1, Bookable: true,
-				Free: []api.FreeTime{free(8, 10, 2), free(10, 11, 1), free(12, 14, 2)}},
+				Free: []ordersapi.FreeTime{free(8, 10, 2), free(10, 11, 1), free(12, 14, 2)}},
 		},
-		About: &api.PublicAbout{Purpose: markup, Decisions: []api.PublicDecision{{Title: markup, Passed: true}}},
+		About: &ordersapi.PublicAbout{Purpose: markup, Decisions: []ordersapi.PublicDecision{{Title: markup, Passed: true}}},
 	}
 }
 
@@ -60,7 +60,7 @@ func call(t *testing.T, h http.Handler, method, path, body string, status int, p
 func TestSitePagesShowContentAndLinksResolve(t *testing.T) {
 	content := bakery()
 	for i := range productsPerPage {
-		content.Products = append(content.Products, api.PublicProduct{Key: fmt.Sprint(i), Title: "Bun", Step: 1})
+		content.Products = append(content.Products, ordersapi.PublicProduct{Key: fmt.Sprint(i), Title: "Bun", Step: 1})
 	}
 	s, relative := New(content, nil), regexp.MustCompile(`(?:href|src)="([^"#:]+)"`)
 	for name := range s.files {

@@ -12,6 +12,8 @@ import (
 	"coop/node/service/banking"
 	"coop/node/service/banking/reconcile"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -22,7 +24,7 @@ func BenchmarkTargetBankYears(b *testing.B) {
 	_, ana, others := nodetest.Willow(b, true, "Bo")
 	bo, user := others[0], webtest.OpenAsMember(b, ana)
 	ana.Does(banking.ProposeBankAccount{Name: "Current"})
-	account, client := webtest.PassOpen("Current", ana, bo), api.Direct(api.New(ana.Node, words.English, api.Process{}))
+	account, client := webtest.PassOpen("Current", ana, bo), api.Direct(allapi.New(ana.Node, words.English, api.Process{}))
 	timed := func(do func()) time.Duration {
 		start := time.Now()
 		do()
@@ -32,13 +34,13 @@ func BenchmarkTargetBankYears(b *testing.B) {
 	balance, reference := 0, reconcile.Reference(bo.See().Me.ID)
 	for week := 1; week <= 260; week++ {
 		var file strings.Builder
-		q := api.BankImportRequest{Names: true}
+		q := booksapi.BankImportRequest{Names: true}
 		file.WriteString("Date,Amount,Balance,Name,Text\n")
 		for i := range 30 {
 			amount, name, text := 20+i, fmt.Sprint("Household ", i), reference
 			if i%3 == 0 {
 				amount, name, text = -amount, fmt.Sprint("Firm ", i), fmt.Sprint("Invoice ", week)
-				q.Assign = append(q.Assign, api.BankChoice{Line: i + 1, Category: "goods"})
+				q.Assign = append(q.Assign, booksapi.BankChoice{Line: i + 1, Category: "goods"})
 			}
 			balance += amount
 			day := time.Date(2020, 1, 7*week+i/6, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
@@ -46,7 +48,7 @@ func BenchmarkTargetBankYears(b *testing.B) {
 		}
 		q.File = []byte(file.String())
 		imports = append(imports, timed(func() {
-			if _, err := api.Call(b.Context(), client, api.BankImportRoute, q); err != nil {
+			if _, err := api.Call(b.Context(), client, booksapi.BankImportRoute, q); err != nil {
 				b.Fatal(err)
 			}
 		}))

@@ -23,6 +23,8 @@ import (
 	"coop/node/service/people"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -172,7 +174,7 @@ func TestGuestSeesNobodyElsesMoney(t *testing.T) {
 		}
 	}
 	balances := nodetest.Ask(c.ana, func(v *view.View) (all []string) {
-		accounts, _ := api.AccountsRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.AccountRequest{})
+		accounts, _ := booksapi.AccountsRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), booksapi.AccountRequest{})
 		for _, b := range accounts.Balances {
 			if !strings.HasSuffix(b.Balance, ".00") {
 				all = append(all, strings.TrimPrefix(b.Balance, "-"))
@@ -212,8 +214,8 @@ func TestGuestSeesTheAccountsThatTheyUse(t *testing.T) {
 	}
 
 	// Commands and JSON are unchanged.
-	client := api.Direct(api.New(c.gil.Node, words.English, api.Process{}))
-	if p, err := api.Call(t.Context(), client, api.PaymentRoute, api.IDRequest{ID: c.payment}); err != nil || p.Note != "HUSH therapy" {
+	client := api.Direct(allapi.New(c.gil.Node, words.English, api.Process{}))
+	if p, err := api.Call(t.Context(), client, booksapi.PaymentRoute, api.IDRequest{ID: c.payment}); err != nil || p.Note != "HUSH therapy" {
 		t.Errorf("the API answers %+v, %v", p, err)
 	}
 

@@ -15,6 +15,8 @@ import (
 	"coop/internal/lab/target"
 	"coop/internal/sim/flood"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -66,12 +68,12 @@ func busyCoop(b *testing.B, unit string) *nodetest.House {
 func BenchmarkTargetReports(b *testing.B) {
 	house := busyCoop(b, "euro")
 	house.Reopen() // from the cache, as after any restart
-	client := api.Direct(api.New(house.Node, words.English, api.Process{}))
+	client := api.Direct(allapi.New(house.Node, words.English, api.Process{}))
 	for _, format := range []string{"hledger", "csv"} {
-		b.Run("accounts-"+format, benchmarkDownload(client, api.AccountsFileRoute, api.AccountsFileRequest{Format: format}))
+		b.Run("accounts-"+format, benchmarkDownload(client, booksapi.AccountsFileRoute, booksapi.AccountsFileRequest{Format: format}))
 	}
 	for _, format := range []string{"hledger", "beancount"} {
-		b.Run(format, benchmarkDownload(client, api.LedgerFileRoute, api.LedgerFileRequest{Format: format}))
+		b.Run(format, benchmarkDownload(client, booksapi.LedgerFileRoute, booksapi.LedgerFileRequest{Format: format}))
 	}
 	b.Run("year", func(b *testing.B) {
 		ana := webtest.OpenAsMember(b, house)

@@ -23,6 +23,7 @@ import (
 	"coop/node/view"
 	"coop/sync/bundle"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -129,8 +130,8 @@ func everyFile(t *testing.T, h *nodetest.House) map[string]string {
 			files["records"] += string(v.Load(ref).Body)
 		}
 		files["reminders"] = fmt.Sprint(service.Reminders(v, func(r reason.Reason) string { return r.Error() }))
-		for _, table := range api.Tables() {
-			rows, _ := api.TableRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.TableRequest{Name: table.Name})
+		for _, table := range allapi.Tables() {
+			rows, _ := allapi.TableRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.TableRequest{Name: table.Name})
 			encoded, _ := json.Marshal(rows)
 			files["table "+table.Name] = string(encoded)
 		}

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"coop/crdt/rules/member"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -15,7 +15,7 @@ import (
 // TestSubjectsDeclareTheirPages checks that every page has a tab, and that all declarations refer to something.
 func TestSubjectsDeclareTheirPages(t *testing.T) {
 	tabs := []string{kit.NoTab}
-	n := kit.Frame{Site: webtest.Site(), Translator: kit.Translator{Language: words.Window}, Status: api.Status{Rules: member.Rules}}.Navigation()
+	n := kit.Frame{Site: webtest.Site(), Translator: kit.Translator{Language: words.Window}, Status: allapi.Status{Rules: member.Rules}}.Navigation()
 	for _, tab := range slices.Concat(n.Main, n.Others, []kit.Tab{n.More}) {
 		tabs = append(tabs, tab.Path)
 	}

@@ -18,6 +18,8 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/decideapi"
 	"coop/ui/words"
 )
 
@@ -36,7 +38,7 @@ func (c *delegateComputer) finishByHand(t *testing.T, payment record.ID, returns
 		return c.hub.Read(ctx, read)
 	}}
 	cmd := networks.FinishNetworkPayment{Payment: payment.String(), Return: returns}
-	if _, err := api.Direct(api.New(c.home.Node, words.English, process)).Do(t.Context(), cmd); err != nil {
+	if _, err := api.Direct(allapi.New(c.home.Node, words.English, process)).Do(t.Context(), cmd); err != nil {
 		return api.AsError(err).Code
 	}
 	return ""
@@ -241,7 +243,7 @@ func TestDelegateIsToldOfAChangedVote(t *testing.T) {
 	r.exchange()
 	dan.Votes(id, "yes")
 	r.exchange()
-	if got := ask(t, eve, api.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions; len(got) != 1 {
+	if got := ask(t, eve, decideapi.ProposalRoute, api.IDRequest{ID: id.String()}).Cautions; len(got) != 1 {
 		t.Errorf("before voting, Eve is told %v", got)
 	}
 	made, err := client(eve).Do(t.Context(), decide.Vote{Proposal: id.String(), Option: "no"})

@@ -24,7 +24,7 @@ import (
 	"coop/node/service/people"
 	"coop/node/start"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 var seed = flag.Uint64("seed", 1, "the seed of the tests whose names begin with TestEachPaymentEndsOnce")
@@ -203,7 +203,7 @@ func TestCopyRenewedTwiceIsNoConflict(t *testing.T) {
 		time.Sleep(2 * time.Millisecond)
 	}
 	r.settle()
-	if all := ask(t, hill.seat, api.StatusRoute, api.StatusRequest{}).TasksOf(market.TaskSettle); len(all) > 0 {
+	if all := ask(t, hill.seat, allapi.StatusRoute, allapi.StatusRequest{}).TasksOf(market.TaskSettle); len(all) > 0 {
 		t.Errorf("Hill is asked to choose between %v", all[0].Listing.Apart)
 	}
 }

@@ -28,6 +28,8 @@ import (
 	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/marketapi"
 )
 
 const day = 24 * time.Hour
@@ -65,7 +67,7 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 	slip := payments.Slip{Day: time.Now().Format(time.DateOnly), From: cake.For, Amount: "6", Note: moor.mark}
 	for _, slip.To = range []string{hill.address("Dan"), valley.address("Pia")} { // beyond the offline limit together
 		sheet := payments.EnterSlips{Slips: []payments.Slip{slip}}
-		if got := ask(t, moor.officer, api.SlipsPreviewRoute, sheet).Slips[0].To.Name; got != slip.To {
+		if got := ask(t, moor.officer, booksapi.SlipsPreviewRoute, sheet).Slips[0].To.Name; got != slip.To {
 			t.Errorf("the review names %q, want %q", got, slip.To)
 		}
 		moor.officer.Does(sheet)
@@ -122,7 +124,7 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 // wantExchanges checks a bank's hours exchanged, number of exchanges and number of people in them.
 func (r *ring) wantExchanges(b *bank, want string) {
 	r.t.Helper()
-	c := ask(r.t, b.officer, api.ReportRoute, api.ReportRequest{}).Circulation
+	c := ask(r.t, b.officer, booksapi.ReportRoute, booksapi.ReportRequest{}).Circulation
 	if got := fmt.Sprintln(c.Exchanged, c.Exchanges, c.Participants); got != want+"\n" {
 		r.t.Errorf("%s reports %q, want %q", b.name, got, want)
 	}
@@ -155,9 +157,9 @@ func (r *ring) chargeDues(b *bank) {
 	r.checkMirrors() // at once, so that nobody books it twice
 }
 
-func (r *ring) wantListings(b *bank, want ...string) []api.Listing {
+func (r *ring) wantListings(b *bank, want ...string) []marketapi.Listing {
 	r.t.Helper()
-	all := ask(r.t, b.officer, api.ListingsRoute, api.ListingsRequest{}).Listings
+	all := ask(r.t, b.officer, marketapi.ListingsRoute, marketapi.ListingsRequest{}).Listings
 	var got []string
 	for _, l := range all {
 		got = append(got, l.Title+" "+l.Party().Name)
@@ -232,7 +234,7 @@ func (r *ring) checkWithHledger() {
 	}
 	balance := func(h *house, account string) float64 {
 		var journal bytes.Buffer
-		_, err := api.Fetch(r.t.Context(), client(h), api.LedgerFileRoute, api.LedgerFileRequest{}, &journal)
+		_, err := api.Fetch(r.t.Context(), client(h), booksapi.LedgerFileRoute, booksapi.LedgerFileRequest{}, &journal)
 		must(r.t, err)
 		c := exec.Command("hledger", "-f", "-", "balance", "--no-total", account)
 		c.Stdin, c.Env = &journal, append(os.Environ(), "LC_ALL=C.UTF-8")

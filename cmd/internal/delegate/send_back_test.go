@@ -10,6 +10,7 @@ import (
 	"coop/node/service/payments"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func TestPaymentIsSentBackToItsPayerAndCountsOnlyWhatRemains(t *testing.T) {
@@ -28,10 +29,10 @@ func TestPaymentIsSentBackToItsPayerAndCountsOnlyWhatRemains(t *testing.T) {
 	r.wantBalance(hill, "Olga", 400)
 	r.wantExchanges(valley, "4.00 1 1")
 	r.wantExchanges(hill, "4.0 1 1")
-	if got := ask(t, valley.officer, api.PaymentRoute, api.IDRequest{ID: first}).SentBack; got != "5.00" {
+	if got := ask(t, valley.officer, booksapi.PaymentRoute, api.IDRequest{ID: first}).SentBack; got != "5.00" {
 		t.Errorf("the payer sees %q as sent back, want 5.00", got)
 	}
-	if got := ask(t, r.teller, api.ReportRoute, api.ReportRequest{}).Circulation.Turnover; got != "4.000000" {
+	if got := ask(t, r.teller, booksapi.ReportRoute, booksapi.ReportRequest{}).Circulation.Turnover; got != "4.000000" {
 		t.Errorf("the network reports a turnover of %s, want 4", got)
 	}
 	valley.officer.Refuses(payments.Reverse{Payment: networkOf(t, valley.officer).Payments[0].ID.String()}, "outside/sent-back")

@@ -23,6 +23,8 @@ import (
 	"coop/node/start"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/networkapi"
 	"coop/ui/words"
 )
 
@@ -125,7 +127,9 @@ func (b *bank) pass(cmd command.Command) { pass(cmd, b.homes()...) }
 func (b *bank) homes() []*house { return []*house{b.officer, b.delegates[0].home, b.delegates[1].home} }
 func (b *bank) hubs() []*house  { return []*house{b.seat, b.delegates[0].hub, b.delegates[1].hub} }
 
-func client(h *house) *api.Client { return api.Direct(api.New(h.Node, words.English, api.Process{})) }
+func client(h *house) *api.Client {
+	return api.Direct(allapi.New(h.Node, words.English, api.Process{}))
+}
 
 func ask[Q, A any](t testing.TB, h *house, r api.Route[Q, A], q Q) A {
 	t.Helper()
@@ -134,8 +138,8 @@ func ask[Q, A any](t testing.TB, h *house, r api.Route[Q, A], q Q) A {
 	return a
 }
 
-func networkOf(t testing.TB, h *house) api.NetworkResponse {
-	return ask(t, h, api.NetworkRoute, api.WhoRequest{})
+func networkOf(t testing.TB, h *house) networkapi.NetworkResponse {
+	return ask(t, h, networkapi.NetworkRoute, api.WhoRequest{})
 }
 
 // person returns the ID of someone in the bank, by their first name.

@@ -9,6 +9,7 @@ import (
 	"coop/node/start"
 	"coop/node/successor"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // RestoreTitle begins the titles of the proposals that repeat a predecessor's decisions.
@@ -39,7 +40,7 @@ func (i *Instance) CarryOnline() ([]successor.Item, error) {
 		if err != nil {
 			return nil, err
 		}
-		peers, err := api.Call(i.ctx, i.Client(), api.SyncRoute, api.SyncRequest{})
+		peers, err := api.Call(i.ctx, i.Client(), computerapi.SyncRoute, computerapi.SyncRequest{})
 		settled := peers.Equal == peers.Peers && !slices.ContainsFunc(left, isImminent)
 		if err != nil || settled || time.Now().After(end) {
 			return left, err

@@ -29,6 +29,7 @@ import (
 	"coop/node/store"
 	"coop/sync/p2p"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/automerge"
 	"coop/ui/words"
 )
@@ -110,7 +111,7 @@ func (h *Host) Connect(ctx context.Context, dir string, unlock Unlocker) (_ *api
 			return cmp.Or(p2p.Taken(allInterfaces(f.dataDir.Secrets().Port)), reason.New("network/off"))
 		},
 	}
-	return api.Direct(f.bridge.Handler(api.New(f.node, words.English, process))), f.close, nil
+	return api.Direct(f.bridge.Handler(allapi.New(f.node, words.English, process))), f.close, nil
 }
 
 // maxLockWait limits the wait for another command that has a folder open, or for a

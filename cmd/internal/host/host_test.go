@@ -19,6 +19,7 @@ import (
 	"coop/node/service/payments"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // loopback is a network that reaches no other computer.
@@ -80,12 +81,12 @@ func pay(t *testing.T, c *api.Client) {
 }
 
 // statusOf returns the status of a folder, whether or not its node is running.
-func statusOf(t *testing.T, h *Host, dir string) api.Status {
+func statusOf(t *testing.T, h *Host, dir string) allapi.Status {
 	t.Helper()
 	c, done, err := h.Connect(t.Context(), dir, nil)
 	must(t, err)
 	defer done()
-	s, err := api.Call(t.Context(), c, api.StatusRoute, api.StatusRequest{})
+	s, err := api.Call(t.Context(), c, allapi.StatusRoute, allapi.StatusRequest{})
 	must(t, err)
 	return s
 }
@@ -171,7 +172,7 @@ func TestMovedFolderLosesNothing(t *testing.T) {
 	pay(t, i.Client())
 	must(t, os.Rename(dir, dir+"-moved"))
 	time.Sleep(100 * time.Millisecond) // the store checks its place at most this often
-	s, err := api.Call(t.Context(), i.Client(), api.StatusRoute, api.StatusRequest{})
+	s, err := api.Call(t.Context(), i.Client(), allapi.StatusRoute, allapi.StatusRequest{})
 	if must(t, err); s.Broken == nil || s.Broken.Code != "store/moved" {
 		t.Errorf("the status says %+v, want store/moved", s.Broken)
 	}

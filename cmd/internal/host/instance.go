@@ -17,6 +17,7 @@ import (
 	"coop/node/view"
 	"coop/sync/p2p"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web"
 	"coop/ui/words"
 )
@@ -109,7 +110,7 @@ func (h *Host) start(
 		},
 	}
 	f.bridge.Resume()
-	i.handler = f.bridge.Handler(api.New(f.node, words.English, process))
+	i.handler = f.bridge.Handler(allapi.New(f.node, words.English, process))
 	i.ui.Attach(f.node, process)
 	listener, err := api.Listen(keys.Socket(dir))
 	if err != nil {

@@ -10,13 +10,15 @@ import (
 	"coop/node/service/payments"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/networkapi"
 )
 
 // awaitNetwork polls a node's description of its network.
-func awaitNetwork(t *testing.T, c *api.Client, is func(api.NetworkResponse) bool) (a api.NetworkResponse) {
+func awaitNetwork(t *testing.T, c *api.Client, is func(networkapi.NetworkResponse) bool) (a networkapi.NetworkResponse) {
 	t.Helper()
 	for end := time.Now().Add(time.Minute); !is(a); time.Sleep(50 * time.Millisecond) {
-		if a, _ = api.Call(t.Context(), c, api.NetworkRoute, api.WhoRequest{}); time.Now().After(end) {
+		if a, _ = api.Call(t.Context(), c, networkapi.NetworkRoute, api.WhoRequest{}); time.Now().After(end) {
 			t.Fatalf("the network stays at %+v", a)
 		}
 	}
@@ -36,7 +38,7 @@ func TestDelegatesCoopStartsAndStopsItsNetwork(t *testing.T) {
 	must(t, err)
 	hub, done, err := h.Connect(t.Context(), ring, nil)
 	must(t, err)
-	code := awaitNetwork(t, hub, func(a api.NetworkResponse) bool { return a.Code != "" }).Code
+	code := awaitNetwork(t, hub, func(a networkapi.NetworkResponse) bool { return a.Code != "" }).Code
 	done()
 
 	i, err := h.NewGroup(t.Context(), nil, nil).Start(valley, loopback, nil)
@@ -50,7 +52,7 @@ func TestDelegatesCoopStartsAndStopsItsNetwork(t *testing.T) {
 	must(t, err)
 	_, err = i.Client().Do(t.Context(), decide.Vote{Proposal: made.ID.String(), Option: "yes"})
 	must(t, err)
-	awaitNetwork(t, i.Client(), func(a api.NetworkResponse) bool { return a.Address != "" })
+	awaitNetwork(t, i.Client(), func(a networkapi.NetworkResponse) bool { return a.Address != "" })
 }
 
 func TestSampleNetworkPaysAndReturns(t *testing.T) {
@@ -59,7 +61,7 @@ func TestSampleNetworkPaysAndReturns(t *testing.T) {
 	defer c.close()
 	must(t, err)
 	alex := c.people[0].client
-	shared, err := api.Call(t.Context(), alex, api.ListingsRoute, api.ListingsRequest{Owner: "City Hours"})
+	shared, err := api.Call(t.Context(), alex, marketapi.ListingsRoute, marketapi.ListingsRequest{Owner: "City Hours"})
 	if err != nil || len(shared.Listings) != 2 {
 		t.Fatalf("the other bank shares %v: %v", shared.Listings, err)
 	}
@@ -67,7 +69,7 @@ func TestSampleNetworkPaysAndReturns(t *testing.T) {
 		_, err = alex.Do(t.Context(), payments.Pay{Who: to, Amount: "1"})
 		must(t, err)
 	}
-	awaitNetwork(t, alex, func(a api.NetworkResponse) bool {
+	awaitNetwork(t, alex, func(a networkapi.NetworkResponse) bool {
 		return len(a.Payments) == 2 && a.Payments[0].Status == "returned" && a.Payments[1].Status == "paid"
 	})
 }

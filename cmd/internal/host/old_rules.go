@@ -13,6 +13,7 @@ import (
 	"coop/node/store/format0"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web"
 )
 
@@ -46,7 +47,7 @@ func mustUpgrade(ctx context.Context, dir string) (bool, error) {
 	if IsRunning(dir) {
 		ctx, cancel := context.WithTimeout(ctx, maxBuildWait)
 		defer cancel()
-		status, err := api.Call(ctx, api.Dial(keys.Socket(dir)), api.StatusRoute, api.StatusRequest{})
+		status, err := api.Call(ctx, api.Dial(keys.Socket(dir)), allapi.StatusRoute, allapi.StatusRequest{})
 		return status.Me != nil && status.Rules < view.WorkingRules, err
 	}
 	s, err := store.OpenFixed(keys.StoreDir(dir), errOnlyLooking)

@@ -23,6 +23,7 @@ import (
 	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/words"
 )
 
@@ -81,7 +82,7 @@ func (i *Instance) ownReminders(ctx context.Context, l *words.Language) (remind.
 }
 
 func listReminders(v *view.View, l *words.Language) remind.List {
-	items := api.NewPresenter(v, words.Speaker{Language: l}).ReminderItems()
+	items := computerapi.ReminderItems(api.NewPresenter(v, words.Speaker{Language: l}))
 	people := v.State.People
 	return remind.List{Coop: people.Name, Member: v.Me.Name, Items: items, App: people.Bylaws.Text(member.AppAddress)}
 }

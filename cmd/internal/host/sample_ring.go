@@ -9,6 +9,7 @@ import (
 	"coop/cmd/internal/delegate"
 	"coop/cmd/internal/sample"
 	"coop/ui/api"
+	"coop/ui/api/networkapi"
 )
 
 // A sampleRing is the network of the sample time bank and a second one. Its nodes run without windows.
@@ -64,7 +65,7 @@ func (c *sampleCoop) startInRing(ctx context.Context, language string) error {
 
 // join has a co-op vote for the membership that the network has given to seat.
 func (c *sampleCoop) join(ctx context.Context, seat *samplePerson) error {
-	membership, err := api.Call(ctx, seat.client, api.NetworkRoute, api.WhoRequest{})
+	membership, err := api.Call(ctx, seat.client, networkapi.NetworkRoute, api.WhoRequest{})
 	if err != nil {
 		return err
 	}

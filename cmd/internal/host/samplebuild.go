@@ -11,6 +11,7 @@ import (
 	"coop/node/keys"
 	"coop/node/store"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -122,7 +123,7 @@ func (c *sampleCoop) startNode(ctx context.Context, i int, network *sampleNetwor
 		return err
 	}
 	f.dataDir.RemoveOnClose()
-	p := &samplePerson{folder: f, client: api.Direct(api.New(f.node, words.English, api.Process{}))}
+	p := &samplePerson{folder: f, client: api.Direct(allapi.New(f.node, words.English, api.Process{}))}
 	c.people[i] = p
 	if p.port, err = network.attach(f); err != nil {
 		return err
@@ -133,10 +134,11 @@ func (c *sampleCoop) startNode(ctx context.Context, i int, network *sampleNetwor
 // settleIn hides the checklist of first steps, and leaves only the notifications of the last records unread.
 func (p *samplePerson) settleIn(ctx context.Context, records int) error {
 	const unread = 48
-	if _, err := api.Call(ctx, p.client, api.SeeRoute, api.SeeRequest{Place: max(records-unread, 0)}); err != nil {
+	if _, err := api.Call(ctx, p.client, allapi.SeeRoute,
+		allapi.SeeRequest{Place: max(records-unread, 0)}); err != nil {
 		return err
 	}
-	status, err := api.Call(ctx, p.client, api.StatusRoute, api.StatusRequest{})
+	status, err := api.Call(ctx, p.client, allapi.StatusRoute, allapi.StatusRequest{})
 	if status.Checklist != nil {
 		return p.node.Dismiss(ctx, status.Checklist.Dismiss.String())
 	}

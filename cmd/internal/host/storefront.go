@@ -13,6 +13,7 @@ import (
 	"coop/node/customer"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/storefront"
 	"coop/ui/words"
 )
@@ -30,7 +31,7 @@ type publicSite struct {
 	orders  *hosting.Quota
 	mailbox *customer.Mailbox // nil unless this is an always-on node
 
-	content api.PublicSiteResponse       // what handler shows; only refresh uses it
+	content ordersapi.PublicSiteResponse // what handler shows; only refresh uses it
 	handler atomic.Pointer[http.Handler] // nil while the co-op has no storefront
 }
 
@@ -89,8 +90,8 @@ func (s *publicSite) refresh(ctx context.Context) error {
 	return nil
 }
 
-func (s *publicSite) read(ctx context.Context) (api.PublicSiteResponse, bool, error) {
-	var content api.PublicSiteResponse
+func (s *publicSite) read(ctx context.Context) (ordersapi.PublicSiteResponse, bool, error) {
+	var content ordersapi.PublicSiteResponse
 	var failed error
 	err := s.node.Read(ctx, func(v *view.View) {
 		if v.State == nil {
@@ -98,12 +99,12 @@ func (s *publicSite) read(ctx context.Context) (api.PublicSiteResponse, bool, er
 		}
 		if front, open := v.State.Committed.Sales.Storefront(); open {
 			pr := api.NewPresenter(v, words.Speaker{Language: words.English})
-			content, failed = api.PublicSiteRoute.Answer(pr, api.Nothing{})
+			content, failed = ordersapi.PublicSiteRoute.Answer(pr, api.Nothing{})
 			content.Hosted = content.Hosted && front.Host == v.Me.ID
 		}
 	})
 	if err != nil {
-		return api.PublicSiteResponse{}, false, err
+		return ordersapi.PublicSiteResponse{}, false, err
 	}
 	return content, failed == nil && content.Name != "", failed
 }
@@ -121,7 +122,7 @@ func (s *publicSite) take(r *http.Request, request storefront.Request) error {
 
 // subtractRequests counts the unanswered requests towards the products' limits. That blocks nothing: a product
 // without any left is still offered, on a waiting list.
-func (s *publicSite) subtractRequests(products []api.PublicProduct) {
+func (s *publicSite) subtractRequests(products []ordersapi.PublicProduct) {
 	if s.mailbox == nil {
 		return
 	}
@@ -134,14 +135,16 @@ func (s *publicSite) subtractRequests(products []api.PublicProduct) {
 }
 
 // readReceipts returns the parts of an order with their present state. Only a valid key reaches the event loop.
-func (s *publicSite) readReceipts(r *http.Request, key string) (parts []customer.Receipt, shown []api.PublicReceipt) {
+func (s *publicSite) readReceipts(
+	r *http.Request, key string,
+) (parts []customer.Receipt, shown []ordersapi.PublicReceipt) {
 	if s.mailbox != nil {
 		parts = s.mailbox.Receipts(key)
 	}
 	if parts != nil {
-		shown, _ = readJoined(r.Context(), s.node, func(v *view.View) (all []api.PublicReceipt, _ error) {
+		shown, _ = readJoined(r.Context(), s.node, func(v *view.View) (all []ordersapi.PublicReceipt, _ error) {
 			for _, part := range parts {
-				all = append(all, api.NewPresenter(v, words.Speaker{Language: words.English}).Receipt(part))
+				all = append(all, ordersapi.Receipt(api.NewPresenter(v, words.Speaker{Language: words.English}), part))
 			}
 			return all, nil
 		})
@@ -149,7 +152,7 @@ func (s *publicSite) readReceipts(r *http.Request, key string) (parts []customer
 	return parts, shown
 }
 
-func (s *publicSite) receipts(r *http.Request, key string) []api.PublicReceipt {
+func (s *publicSite) receipts(r *http.Request, key string) []ordersapi.PublicReceipt {
 	_, shown := s.readReceipts(r, key)
 	return shown
 }

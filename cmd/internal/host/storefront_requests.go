@@ -14,6 +14,7 @@ import (
 	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/storefront"
 	"coop/ui/words"
 )
@@ -29,7 +30,7 @@ func (i *Instance) serveRequests() {
 	}
 	i.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
 		_ = i.Node.Read(i.ctx, func(v *view.View) { // it is not current if the node has stopped
-			l, current = api.NewPresenter(v, words.Speaker{Language: words.English}).UpdateLetter(u)
+			l, current = ordersapi.UpdateLetter(api.NewPresenter(v, words.Speaker{Language: words.English}), u)
 		})
 		return l, current
 	})

@@ -11,7 +11,7 @@ import (
 	"coop/node"
 	"coop/node/filesync"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // minTrip is how long a folder must have been away to count as a drive that has travelled. Network shares and cloud
@@ -162,7 +162,7 @@ func (f *folder) observe(ctx context.Context) error {
 	err := f.node.Read(ctx, func(v *view.View) {
 		coop := f.syncer.DataDir.Secrets().Coop
 		f.local = localState{
-			now: v.Now, coop: coop, ownName: api.BundleName(coop, v.Device), records: v.Coop.History().Len(),
+			now: v.Now, coop: coop, ownName: computerapi.BundleName(coop, v.Device), records: v.Coop.History().Len(),
 			canSign: v.Broken == nil,
 		}
 		if v.State != nil {

@@ -20,6 +20,7 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -93,8 +94,8 @@ func (m *member) pass() error {
 // status returns the folder as pages and programs see it.
 func (m *member) status() api.FolderResponse {
 	m.t.Helper()
-	client := api.Direct(api.New(m.Node, words.English, api.Process{}))
-	status, err := api.Call(m.t.Context(), client, api.StatusRoute, api.StatusRequest{})
+	client := api.Direct(allapi.New(m.Node, words.English, api.Process{}))
+	status, err := api.Call(m.t.Context(), client, allapi.StatusRoute, allapi.StatusRequest{})
 	check(m.t, err)
 	return *status.Folder
 }

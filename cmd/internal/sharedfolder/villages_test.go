@@ -21,6 +21,7 @@ import (
 	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // villages has the teller Ana with her neighbours Bo and Cy, and far away Di with her neighbour Ed. Only Ana and Di
@@ -63,7 +64,7 @@ func newVillages(t *testing.T, byHand bool) *villages {
 }
 
 func (m *member) fileName() string {
-	return api.BundleName(m.DataDir.Secrets().Coop, m.DataDir.Device().Public())
+	return computerapi.BundleName(m.DataDir.Secrets().Coop, m.DataDir.Device().Public())
 }
 
 // syncByHand imports the other files in dir and saves the member's own, as the page for USB drives has people do.

@@ -14,7 +14,7 @@ import (
 	"coop/node/service/peers"
 	"coop/node/view"
 	"coop/sync/wire"
-	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 const (
@@ -171,10 +171,10 @@ func (f *folder) findDevices(v *view.View) (readers map[string]record.Key, remov
 		return readers, removed
 	}
 	for _, device := range f.local.recovering {
-		readers[api.BundleName(f.local.coop, device)] = device
+		readers[computerapi.BundleName(f.local.coop, device)] = device
 	}
 	for device := range v.State.People.Devices.All() {
-		name := api.BundleName(f.local.coop, device)
+		name := computerapi.BundleName(f.local.coop, device)
 		switch {
 		case name == f.local.ownName:
 		case !v.Coop.Stands(device):

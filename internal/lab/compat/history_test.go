@@ -24,6 +24,8 @@ import (
 	"coop/node/start"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/words"
 )
 
@@ -120,8 +122,8 @@ func (h *foodHistory) importStatement() {
 		h.balance += 120 + i
 		file += fmt.Sprintf("%s,%d.00,%d.00,%s\n", day, 120+i, h.balance, reconcile.Reference(m.ID))
 	}
-	client := api.Direct(api.New(h.ana.Node, words.English, api.Process{}))
-	_, err := api.Call(h.Context(), client, api.BankImportRoute, api.BankImportRequest{File: []byte(file)})
+	client := api.Direct(allapi.New(h.ana.Node, words.English, api.Process{}))
+	_, err := api.Call(h.Context(), client, booksapi.BankImportRoute, booksapi.BankImportRequest{File: []byte(file)})
 	check(h, err)
 	h.sync()
 	h.bo.Does(banking.ConfirmBankEntries{Entries: nodetest.Ask(h.bo, func(v *view.View) (ids []string) {

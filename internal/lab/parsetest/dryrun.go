@@ -22,6 +22,8 @@ import (
 	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/words"
 )
 
@@ -43,7 +45,7 @@ type Reading struct {
 
 // NewDryRun returns a handler for the node of h.
 func NewDryRun(h *nodetest.House) *DryRun {
-	return &DryRun{house: h, api: api.New(h.Node, words.English, api.Process{}), now: h.Now()}
+	return &DryRun{house: h, api: allapi.New(h.Node, words.English, api.Process{}), now: h.Now()}
 }
 
 // Record calls f, and returns the reading of the last command that f sent.
@@ -82,10 +84,10 @@ func (d *DryRun) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // commandAt returns the type of the command that is posted to a path, or nil.
 func commandAt(path string) reflect.Type {
-	if path == api.OpenOrderRoute.Path {
+	if path == ordersapi.OpenOrderRoute.Path {
 		return reflect.TypeFor[orders.OpenOrder]()
 	}
-	for _, row := range api.Commands {
+	for _, row := range allapi.Commands {
 		if path == "do/"+row.Name {
 			return row.Type
 		}

@@ -5,7 +5,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addAllowanceCommands adds the commands for reviewing what buyers cost the co-op.
@@ -17,10 +17,10 @@ spending allowance. A cost beyond it waits until a second person approves it. Ap
 costs also renews the allowance.`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.CostsRoute, printCosts, &cobra.Command{
+		cli.ListCmd(t, booksapi.CostsRoute, printCosts, &cobra.Command{
 			Use: "list", Short: "List the costs, latest first",
 			Annotations: cli.ListOf("Costs"),
-		}, func(q *api.CostsRequest, in *cli.Inputs) {
+		}, func(q *booksapi.CostsRequest, in *cli.Inputs) {
 			in.BoolVar(&q.Open, "open", false, "list only the costs that need a review")
 		}),
 		cli.SignCmd(t, &cobra.Command{
@@ -47,7 +47,7 @@ costs also renews the allowance.`,
 	root.AddCommand(c)
 }
 
-func printCosts(t *cli.Terminal, out api.CostsResponse) {
+func printCosts(t *cli.Terminal, out booksapi.CostsResponse) {
 	var rows [][]string
 	reviews := false
 	for _, c := range out.Costs {

@@ -15,6 +15,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addAttachmentCommands adds the commands for attachments.
@@ -22,9 +23,9 @@ func addAttachmentCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "attachment", Short: "Attach, list and save receipts and other files"}
 	c.AddCommand(
 		attachmentAddCmd(t),
-		cli.ListCmd(t, api.AttachmentsRoute, printAttachments, &cobra.Command{
+		cli.ListCmd(t, booksapi.AttachmentsRoute, printAttachments, &cobra.Command{
 			Use: "list [ID]", Short: "List all attached files, or those of a proposal or meeting",
-		}, func(q *api.AttachmentsRequest, in *cli.Inputs) {
+		}, func(q *booksapi.AttachmentsRequest, in *cli.Inputs) {
 			in.Optional(&q.Of)
 			in.StringVar(&q.Search, "search", "", "words in the description or the file name")
 			in.BoolVar(&q.Missing, "missing", false, "only attachments with a file that is not on this computer")
@@ -76,7 +77,7 @@ func attachmentSaveCmd(t *cli.Terminal) *cobra.Command {
 
 // saveAttachment writes nothing unless all files are here and their names are free, so that it can be repeated.
 func saveAttachment(ctx context.Context, c *api.Client, id, folder string) (paths []string, err error) {
-	a, err := api.Call(ctx, c, api.AttachmentRoute, api.IDRequest{ID: id})
+	a, err := api.Call(ctx, c, booksapi.AttachmentRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return nil, err
 	} else if len(a.Files) == 0 {
@@ -106,12 +107,13 @@ func saveAttachment(ctx context.Context, c *api.Client, id, folder string) (path
 // FetchAttachedFile returns the content of one file of an attachment.
 func FetchAttachedFile(ctx context.Context, c *api.Client, id record.ID, index int) ([]byte, error) {
 	var data bytes.Buffer
-	_, err := api.Fetch(ctx, c, api.AttachedFileRoute, api.AttachedFileRequest{ID: id.String(), Number: index + 1},
+	_, err := api.Fetch(ctx, c, booksapi.AttachedFileRoute,
+		booksapi.AttachedFileRequest{ID: id.String(), Number: index + 1},
 		&data)
 	return data.Bytes(), err
 }
 
-func printAttachments(t *cli.Terminal, out api.AttachmentsResponse) {
+func printAttachments(t *cli.Terminal, out booksapi.AttachmentsResponse) {
 	var rows [][]string
 	for _, a := range out.Attachments {
 		for _, f := range a.Files {

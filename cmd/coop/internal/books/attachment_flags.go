@@ -15,6 +15,7 @@ import (
 	"coop/node"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // attachmentFlags are the flags with which a command describes something and attaches files to it.
@@ -40,7 +41,9 @@ func (f *attachmentFlags) addFiles(c *cobra.Command) {
 }
 
 // read stores the new files on the node and returns what the flags change. was is what is being corrected, or nil.
-func (f *attachmentFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w payments.Attached, err error) {
+func (f *attachmentFlags) read(
+	t *cli.Terminal, c *cobra.Command, was *booksapi.Attached,
+) (w payments.Attached, err error) {
 	w.Description = cli.IfGiven(c, "description", f.description)
 	if len(f.attach)+len(f.detach) == 0 {
 		return w, nil
@@ -64,7 +67,7 @@ func (f *attachmentFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attac
 }
 
 // kept returns the references of the files of was that --detach does not name.
-func (f *attachmentFlags) kept(was *api.Attached) ([]string, error) {
+func (f *attachmentFlags) kept(was *booksapi.Attached) ([]string, error) {
 	var names []string
 	if was != nil {
 		names = was.FileNames()
@@ -83,7 +86,7 @@ func (f *attachmentFlags) kept(was *api.Attached) ([]string, error) {
 	return references, nil
 }
 
-func addAttachment(t *cli.Terminal, ctx context.Context, path string) (file api.AttachedFile, err error) {
+func addAttachment(t *cli.Terminal, ctx context.Context, path string) (file booksapi.AttachedFile, err error) {
 	data, err := t.ReadInputWith(path, func(in io.Reader) ([]byte, error) {
 		return node.ReadFileToAttach(filepath.Base(path), in)
 	})
@@ -91,8 +94,8 @@ func addAttachment(t *cli.Terminal, ctx context.Context, path string) (file api.
 		return file, err
 	}
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		q := api.AddAttachmentRequest{Name: filepath.Base(path)}
-		file, err = api.Send(ctx, c, api.AddAttachmentRoute, q, bytes.NewReader(data))
+		q := booksapi.AddAttachmentRequest{Name: filepath.Base(path)}
+		file, err = api.Send(ctx, c, booksapi.AddAttachmentRoute, q, bytes.NewReader(data))
 		return err
 	})
 	return file, err

@@ -8,11 +8,12 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/banking"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addBankCommands adds the commands for bank and cash accounts.
 func addBankCommands(t *cli.Terminal, root *cobra.Command) {
-	c := cli.ListCmd(t, api.BankRoute, printBankAccounts, &cobra.Command{
+	c := cli.ListCmd(t, booksapi.BankRoute, printBankAccounts, &cobra.Command{
 		Use: "bank", Short: "Manage bank accounts, cash boxes, top-ups and payouts",
 	}, nil)
 	c.AddCommand(
@@ -30,7 +31,7 @@ func bankAccountFlag(c *cobra.Command, account *string) {
 	c.Flags().StringVar(account, "account", "", "name of the bank account or cash box, if there are several")
 }
 
-func printBankAccounts(t *cli.Terminal, out api.BankResponse) {
+func printBankAccounts(t *cli.Terminal, out booksapi.BankResponse) {
 	var rows [][]string
 	for _, a := range out.Accounts {
 		rows = append(rows, []string{t.ID(a.ID.String()), cli.Line(a.Name), t.Amount(a.Balance, a.Unit),
@@ -74,15 +75,15 @@ func bankAddCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func bankTopUpCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.TopUpRoute, printTopUp, &cobra.Command{
+	return cli.QueryCmd(t, booksapi.TopUpRoute, printTopUp, &cobra.Command{
 		Use: "top-up", Short: "Show how to top up your balance by bank transfer",
-	}, func(q *api.TopUpRequest, in *cli.Inputs) {
+	}, func(q *booksapi.TopUpRequest, in *cli.Inputs) {
 		bankAccountFlag(in.Cmd, &q.Account)
 		in.StringVar(&q.Amount, "amount", "", "amount for the QR code in the JSON output")
 	})
 }
 
-func printTopUp(t *cli.Terminal, out api.TopUpResponse) {
+func printTopUp(t *cli.Terminal, out booksapi.TopUpResponse) {
 	t.PrintFields("holder", cli.Line(out.Holder), "IBAN", out.IBAN, "account", out.Number, "BIC", cli.Line(out.BIC),
 		"reference", out.Reference)
 	switch {
@@ -109,11 +110,11 @@ func bankDueCmd(t *cli.Terminal) *cobra.Command {
 		Use: "due", Short: "List the payouts and suppliers that the co-op has to pay", Args: cli.Args(cobra.NoArgs),
 		Annotations: cli.ListOf("Payouts", "Leavers", "Suppliers"),
 		RunE: func(c *cobra.Command, _ []string) error {
-			out, err := cli.CallRoute(t, c.Context(), api.BankRoute, api.Nothing{})
+			out, err := cli.CallRoute(t, c.Context(), booksapi.BankRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}
-			known, err := cli.CallRoute(t, c.Context(), api.BankNotesRoute, api.Nothing{})
+			known, err := cli.CallRoute(t, c.Context(), booksapi.BankNotesRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}
@@ -122,7 +123,7 @@ func bankDueCmd(t *cli.Terminal) *cobra.Command {
 	}
 }
 
-func printBankDue(t *cli.Terminal, out api.BankResponse, known api.BankNotesResponse) {
+func printBankDue(t *cli.Terminal, out booksapi.BankResponse, known booksapi.BankNotesResponse) {
 	var rows [][]string
 	for _, p := range out.Payouts {
 		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Who.Name), t.Amount(p.Amount, p.Unit), p.Reference,

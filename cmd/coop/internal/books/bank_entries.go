@@ -12,6 +12,7 @@ import (
 	"coop/node/service/banking"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // formatBankDay formats a day that the API gives as YYYY-MM-DD.
@@ -32,17 +33,17 @@ func counterAccount(t *cli.Terminal, other api.Who, payoutTo *api.Who) string {
 }
 
 func bankShowCmd(t *cli.Terminal) *cobra.Command {
-	var q api.BankEntriesRequest
+	var q booksapi.BankEntriesRequest
 	c := &cobra.Command{
 		Use: "show [ACCOUNT]", Short: "Show the entries of a bank account or cash box",
 		Args: cli.Args(cobra.MaximumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Account = strings.Join(a, "")
-			out, err := cli.CallRoute(t, c.Context(), api.BankEntriesRoute, q)
+			out, err := cli.CallRoute(t, c.Context(), booksapi.BankEntriesRoute, q)
 			if err != nil {
 				return err
 			}
-			known, err := cli.CallRoute(t, c.Context(), api.BankNotesRoute, api.Nothing{})
+			known, err := cli.CallRoute(t, c.Context(), booksapi.BankNotesRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}
@@ -54,7 +55,7 @@ func bankShowCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printBankAccount(t *cli.Terminal, out api.BankEntriesResponse, notes map[string]string) {
+func printBankAccount(t *cli.Terminal, out booksapi.BankEntriesResponse, notes map[string]string) {
 	a := out.Account
 	printBankEntries(t, out, notes)
 	warnOfEntries(t, out)
@@ -75,7 +76,7 @@ func printBankAccount(t *cli.Terminal, out api.BankEntriesResponse, notes map[st
 			}
 		}
 	}
-	if slices.ContainsFunc(out.Posted, func(e api.BankEntry) bool { return e.Unidentified && e.Asking == nil }) {
+	if slices.ContainsFunc(out.Posted, func(e booksapi.BankEntry) bool { return e.Unidentified && e.Asking == nil }) {
 		t.Note("  to move an entry out of suspense: coop bank assign ID WHO")
 	}
 	printImports(t, out.Imports)
@@ -84,7 +85,7 @@ func printBankAccount(t *cli.Terminal, out api.BankEntriesResponse, notes map[st
 	}
 }
 
-func printBankEntries(t *cli.Terminal, out api.BankEntriesResponse, notes map[string]string) {
+func printBankEntries(t *cli.Terminal, out booksapi.BankEntriesResponse, notes map[string]string) {
 	var rows [][]string
 	unit := out.Account.Unit
 	status := func(word string, disputed bool) string {
@@ -93,7 +94,7 @@ func printBankEntries(t *cli.Terminal, out api.BankEntriesResponse, notes map[st
 		}
 		return bankStatus(t, word)
 	}
-	add := func(entries []api.BankEntry, word string) {
+	add := func(entries []booksapi.BankEntry, word string) {
 		for _, e := range entries {
 			state := word
 			if e.Reassigning {
@@ -119,7 +120,7 @@ func printBankEntries(t *cli.Terminal, out api.BankEntriesResponse, notes map[st
 }
 
 // bankEntryNote returns the statement's text of an entry. For people, it first says what the entry was for.
-func bankEntryNote(t *cli.Terminal, e api.BankEntry, unit, statement string) string {
+func bankEntryNote(t *cli.Terminal, e booksapi.BankEntry, unit, statement string) string {
 	if !t.ForPerson() {
 		return cli.Line(statement)
 	}
@@ -226,9 +227,9 @@ func bankConfirmCmd(t *cli.Terminal) *cobra.Command {
 
 // reviewBankEntries returns the IDs of the undisputed entries that the user can confirm, once the user agrees.
 func reviewBankEntries(t *cli.Terminal, ctx context.Context, account string, yes bool) (ids []string, err error) {
-	var chosen api.BankEntriesResponse
-	for q := (api.BankEntriesRequest{Account: account, Page: api.Page{Limit: api.PageMost}}); ; {
-		page, err := cli.CallRoute(t, ctx, api.BankEntriesRoute, q)
+	var chosen booksapi.BankEntriesResponse
+	for q := (booksapi.BankEntriesRequest{Account: account, Page: api.Page{Limit: api.PageMost}}); ; {
+		page, err := cli.CallRoute(t, ctx, booksapi.BankEntriesRoute, q)
 		if err != nil {
 			return nil, err
 		}
@@ -269,9 +270,10 @@ func bankAssignCmd(t *cli.Terminal) *cobra.Command {
 		Long: "WHO can also be the ID of something that `coop bank unpaid` lists.",
 		Args: cli.Args(cobra.ExactArgs(2)), Example: "coop bank assign 3f2a treasury --category grants",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			var was api.BankEntry
+			var was booksapi.BankEntry
 			if len(purpose.attached.attach)+len(purpose.attached.detach) > 0 {
-				if was, err = cli.CallRoute(t, c.Context(), api.BankEntryRoute, api.IDRequest{ID: a[0]}); err != nil {
+				was, err = cli.CallRoute(t, c.Context(), booksapi.BankEntryRoute, api.IDRequest{ID: a[0]})
+				if err != nil {
 					return err
 				}
 			}

@@ -13,10 +13,11 @@ import (
 	"coop/internal/parse"
 	"coop/node/format/statement"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func bankImportCmd(t *cli.Terminal) *cobra.Command {
-	var q api.BankImportRequest
+	var q booksapi.BankImportRequest
 	var choices bankImportFlags
 	c := &cobra.Command{
 		Use: "import FILE|-", Short: "Import a bank statement", Args: cli.Args(cobra.ExactArgs(1)),
@@ -45,7 +46,7 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 			if err != nil {
 				return err
 			}
-			out, err := cli.CallRoute(t, c.Context(), api.BankImportRoute, q)
+			out, err := cli.CallRoute(t, c.Context(), booksapi.BankImportRoute, q)
 			if err != nil {
 				return err
 			}
@@ -90,13 +91,13 @@ Account numbers stay on this computer. So do names and texts, unless you add --n
 
 // confirmImport asks before importing guesses, or a statement that may be for another account. Where no one can be
 // asked, the import warns instead.
-func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportRequest) error {
+func confirmImport(t *cli.Terminal, ctx context.Context, q *booksapi.BankImportRequest) error {
 	if q.Confirmed || q.DryRun || !t.ForPerson() || !t.CanPrompt() {
 		return nil
 	}
 	preview := *q
 	preview.DryRun = true
-	out, err := cli.CallRoute(t, ctx, api.BankImportRoute, preview)
+	out, err := cli.CallRoute(t, ctx, booksapi.BankImportRoute, preview)
 	if err != nil || (!out.Signs && out.Counts["closed"] == 0) {
 		return err
 	}
@@ -104,7 +105,7 @@ func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportReques
 		return confirmGuesses(t, out)
 	}
 	preview.Confirmed, q.Confirmed = true, true // the warnings then say what a yes does
-	if out, err = cli.CallRoute(t, ctx, api.BankImportRoute, preview); err != nil {
+	if out, err = cli.CallRoute(t, ctx, booksapi.BankImportRoute, preview); err != nil {
 		return err
 	}
 	printGuesses(t, out)
@@ -113,8 +114,10 @@ func confirmImport(t *cli.Terminal, ctx context.Context, q *api.BankImportReques
 }
 
 // confirmGuesses asks if a preview has a guess about a line, or about how to read the file.
-func confirmGuesses(t *cli.Terminal, out api.BankImportResponse) error {
-	lines := slices.DeleteFunc(slices.Clone(out.Lines), func(l api.BankLine) bool { return !l.Guess && l.Doubt == nil })
+func confirmGuesses(t *cli.Terminal, out booksapi.BankImportResponse) error {
+	lines := slices.DeleteFunc(slices.Clone(out.Lines), func(l booksapi.BankLine) bool {
+		return !l.Guess && l.Doubt == nil
+	})
 	aboutFile := func(w *api.Localized) bool {
 		return !strings.HasPrefix(w.Code, "bank/") && w.Code != "charset/assumed"
 	}
@@ -128,7 +131,7 @@ func confirmGuesses(t *cli.Terminal, out api.BankImportResponse) error {
 }
 
 // printGuesses writes the guesses and doubts about lines to standard error, even with --quiet or --json.
-func printGuesses(t *cli.Terminal, out api.BankImportResponse) {
+func printGuesses(t *cli.Terminal, out booksapi.BankImportResponse) {
 	for _, l := range out.Lines {
 		if l.Guess && l.Purpose != nil && len(l.Purpose.Categories) > 1 {
 			warnAlways(t, t.Tr("line %d: the split is a guess. --category LINE=CATEGORY replaces it", l.Line))
@@ -156,7 +159,7 @@ type bankImportFlags struct {
 }
 
 // parse stores the values of the flags in q.
-func (f bankImportFlags) parse(q *api.BankImportRequest) error {
+func (f bankImportFlags) parse(q *booksapi.BankImportRequest) error {
 	q.Layout.Columns, q.Layout.Words = map[string]string{}, map[string]string{}
 	for _, typed := range f.columns {
 		role, column, ok := strings.Cut(typed, "=")
@@ -183,30 +186,30 @@ func (f bankImportFlags) parse(q *api.BankImportRequest) error {
 	return f.parseLines(q)
 }
 
-func (f bankImportFlags) parseLines(q *api.BankImportRequest) error {
+func (f bankImportFlags) parseLines(q *booksapi.BankImportRequest) error {
 	for _, typed := range f.others {
 		n, other, ok := cutLineNumber(typed)
 		if !ok {
 			return cli.UsageError("--assign needs LINE=WHO, such as 3=treasury, not %q", typed)
 		}
-		q.Assign = append(q.Assign, api.BankChoice{Line: n, Other: other})
+		q.Assign = append(q.Assign, booksapi.BankChoice{Line: n, Other: other})
 	}
 	for _, typed := range f.categories {
 		n, category, ok := cutLineNumber(typed)
 		if !ok {
 			return cli.UsageError("--category needs LINE=CATEGORY, such as 3=rent, not %q", typed)
 		}
-		q.Assign = append(q.Assign, api.BankChoice{Line: n, Category: category})
+		q.Assign = append(q.Assign, booksapi.BankChoice{Line: n, Category: category})
 	}
 	for _, typed := range f.descriptions {
 		n, description, ok := cutLineNumber(typed)
 		if !ok {
 			return cli.UsageError("--description needs LINE=TEXT, not %q", typed)
 		}
-		q.Assign = append(q.Assign, api.BankChoice{Line: n, Description: description})
+		q.Assign = append(q.Assign, booksapi.BankChoice{Line: n, Description: description})
 	}
 	for _, n := range f.separate {
-		q.Assign = append(q.Assign, api.BankChoice{Line: n, Separate: true})
+		q.Assign = append(q.Assign, booksapi.BankChoice{Line: n, Separate: true})
 	}
 	return nil
 }
@@ -218,7 +221,7 @@ func cutLineNumber(typed string) (n int, value string, ok bool) {
 	return n, value, ok && value != ""
 }
 
-func reportBankImport(t *cli.Terminal, out api.BankImportResponse, q api.BankImportRequest) {
+func reportBankImport(t *cli.Terminal, out booksapi.BankImportResponse, q booksapi.BankImportRequest) {
 	sum := func(decimal string) string {
 		if out.Account == nil || !t.ForPerson() {
 			return decimal
@@ -271,7 +274,7 @@ func reportBankImport(t *cli.Terminal, out api.BankImportResponse, q api.BankImp
 }
 
 // noteImportDoubts says what an import left out, and what the user should check.
-func noteImportDoubts(t *cli.Terminal, out api.BankImportResponse) {
+func noteImportDoubts(t *cli.Terminal, out booksapi.BankImportResponse) {
 	n := out.Counts
 	if out.Reading.Remembered {
 		t.Note("  read with your choices from an earlier import. To drop them, add --forget")
@@ -299,7 +302,7 @@ func noteImportDoubts(t *cli.Terminal, out api.BankImportResponse) {
 	}
 }
 
-func printStatementLines(t *cli.Terminal, lines []api.BankLine, sum func(string) string) {
+func printStatementLines(t *cli.Terminal, lines []booksapi.BankLine, sum func(string) string) {
 	var rows [][]string
 	for _, l := range lines {
 		other := ""

@@ -8,11 +8,12 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/command"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func bankUnpaidCmd(t *cli.Terminal) *cobra.Command {
 	var dues, wages bool
-	c := cli.ListCmd(t, api.UnpaidRoute, func(t *cli.Terminal, out api.UnpaidResponse) {
+	c := cli.ListCmd(t, booksapi.UnpaidRoute, func(t *cli.Terminal, out booksapi.UnpaidResponse) {
 		if dues {
 			out.Unpaid, out.Dues = append(out.Unpaid, out.Dues...), nil
 		}
@@ -26,7 +27,7 @@ func bankUnpaidCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printUnpaid(t *cli.Terminal, out api.UnpaidResponse) {
+func printUnpaid(t *cli.Terminal, out booksapi.UnpaidResponse) {
 	var rows [][]string
 	for _, u := range out.Unpaid {
 		rows = append(rows, []string{
@@ -46,7 +47,7 @@ func printUnpaid(t *cli.Terminal, out api.UnpaidResponse) {
 	}
 }
 
-func printPossiblePayments(t *cli.Terminal, all []api.PossiblePayment) {
+func printPossiblePayments(t *cli.Terminal, all []booksapi.PossiblePayment) {
 	for _, p := range all {
 		if p.Closed {
 			warnAlways(t, t.Tr(
@@ -60,7 +61,7 @@ func printPossiblePayments(t *cli.Terminal, all []api.PossiblePayment) {
 }
 
 // printSettlement says how much of an invoice or a claim was transferred. It ignores nil.
-func printSettlement(t *cli.Terminal, s *api.Settlement, unit string) {
+func printSettlement(t *cli.Terminal, s *booksapi.Settlement, unit string) {
 	switch {
 	case s == nil:
 		return
@@ -81,7 +82,7 @@ func printSettlement(t *cli.Terminal, s *api.Settlement, unit string) {
 }
 
 // warnOfDuplicate warns if the books may have an invoice or a claim already. It ignores nil.
-func warnOfDuplicate(t *cli.Terminal, s *api.Settlement) {
+func warnOfDuplicate(t *cli.Terminal, s *booksapi.Settlement) {
 	if s == nil {
 		return
 	}
@@ -92,7 +93,7 @@ func warnOfDuplicate(t *cli.Terminal, s *api.Settlement) {
 }
 
 // warnOfEntries warns of the waiting entries that may count twice.
-func warnOfEntries(t *cli.Terminal, out api.BankEntriesResponse) {
+func warnOfEntries(t *cli.Terminal, out booksapi.BankEntriesResponse) {
 	for _, e := range out.Waiting {
 		if e.Warning != nil {
 			warnAlways(t, t.Tr("the entry %s of %s needs a check: %s", e.ID.Short(), t.Sum(e.Amount, out.Account.Unit),
@@ -109,16 +110,17 @@ func signEntry(t *cli.Terminal, ctx context.Context, cmd command.Command, done s
 			return err
 		}
 		// The entry is saved even if these queries fail, and its second signer gets the same warnings.
-		all, _ := api.Call(ctx, client, api.BankRoute, api.Nothing{})
+		all, _ := api.Call(ctx, client, booksapi.BankRoute, api.Nothing{})
 		for _, a := range all.Accounts {
-			out, _ := api.Call(ctx, client, api.BankEntriesRoute, api.BankEntriesRequest{Account: a.ID.String()})
+			out, _ := api.Call(ctx, client, booksapi.BankEntriesRoute,
+				booksapi.BankEntriesRequest{Account: a.ID.String()})
 			warnOfEntries(t, out)
 		}
 		return t.PrintSigned(made, done)
 	})
 }
 
-func describePays(pays []api.PaidDebt) (all string) {
+func describePays(pays []booksapi.PaidDebt) (all string) {
 	for _, paid := range pays {
 		all = joinStated(all, cli.Line(paid.What.Text))
 	}
@@ -126,7 +128,7 @@ func describePays(pays []api.PaidDebt) (all string) {
 }
 
 // printImports lists the statements that can be undone.
-func printImports(t *cli.Terminal, imports []api.StatementImport) {
+func printImports(t *cli.Terminal, imports []booksapi.StatementImport) {
 	for _, x := range imports {
 		if !x.Undone {
 			t.Note("  %s imported the entries of %s to %s. To undo that: coop entry reverse %s", cli.Line(x.By.Name),

@@ -10,6 +10,8 @@ import (
 	"coop/node/command"
 	"coop/node/service/billing"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/words"
 )
 
@@ -17,20 +19,21 @@ import (
 func billingCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "billing", Short: "Write invoices and credit notes for clients"}
 	c.AddCommand(
-		cli.ListCmd(t, api.InvoiceDraftsRoute, printInvoiceDrafts, &cobra.Command{
+		cli.ListCmd(t, ordersapi.InvoiceDraftsRoute, printInvoiceDrafts, &cobra.Command{
 			Use: "list", Short: "List the drafts of all clients", Annotations: cli.ListOf("Drafts"),
-		}, func(q *api.InvoiceDraftsRequest, in *cli.Inputs) { bindThrough(in, &q.Through) }),
+		}, func(q *booksapi.InvoiceDraftsRequest, in *cli.Inputs) { bindThrough(in, &q.Through) }),
 		issueInvoiceCmd(t),
 		cli.Declare(t, &cobra.Command{Use: "issue-all", Short: "Issue all drafts that are ready"},
 			func(cmd *billing.IssueInvoices, in *cli.Inputs) {
 				bindThrough(in, &cmd.Through)
 				in.StringVar(&cmd.Day, "day", "", "the invoice date, as YYYY-MM-DD (default: today)")
 			}, func(ctx context.Context, cmd billing.IssueInvoices) error { return issueAll(t, ctx, cmd) }),
-		cli.QueryCmd(t, api.ClientInvoiceRoute, printClientInvoice, &cobra.Command{
+		cli.QueryCmd(t, booksapi.ClientInvoiceRoute, printClientInvoice, &cobra.Command{
 			Use: "show INVOICE", Short: "Show an invoice as its client gets it, by its number or ID",
 		}, cli.BindID),
 		creditInvoiceCmd(t),
-		cli.ListCmd(t, api.OverdueRoute, printOverdue, &cobra.Command{Use: "overdue", Short: "List overdue invoices"},
+		cli.ListCmd(t, booksapi.OverdueRoute, printOverdue,
+			&cobra.Command{Use: "overdue", Short: "List overdue invoices"},
 			nil),
 		billingSetupCmd(t), billingTermsCmd(t), clientPriceCmd(t),
 	)
@@ -75,7 +78,7 @@ coop billing issue Bakery --line "Delivery=42" --line "Window cleaning=2:30 x 32
 			quantity, price, _ := strings.Cut(strings.Replace(rest, "×", "x", 1), "x")
 			cmd.Lines = append(cmd.Lines, billing.InvoiceLine{Text: text, Quantity: quantity, Price: price, Tax: tax})
 		}
-		return signDraft(t, ctx, api.InvoiceDraftRoute, cmd, dryRun)
+		return signDraft(t, ctx, booksapi.InvoiceDraftRoute, cmd, dryRun)
 	})
 }
 
@@ -97,13 +100,13 @@ coop billing credit 2027-0004 --rebill`,
 		in.BoolVar(&cmd.WriteOff, "write-off", false, "give up what is unpaid, without a document for the client")
 		in.BoolVar(&dryRun, "dry-run", false, "show what it would do, and save nothing")
 	}, func(ctx context.Context, cmd billing.CreditInvoice) error {
-		return signDraft(t, ctx, api.CreditDraftRoute, cmd, dryRun)
+		return signDraft(t, ctx, booksapi.CreditDraftRoute, cmd, dryRun)
 	})
 }
 
 // signDraft signs w with the warnings of its draft, or only shows that.
 func signDraft[W command.Command](
-	t *cli.Terminal, ctx context.Context, preview api.Route[W, api.InvoiceDraft], cmd W, dryRun bool,
+	t *cli.Terminal, ctx context.Context, preview api.Route[W, booksapi.InvoiceDraft], cmd W, dryRun bool,
 ) error {
 	draft, err := cli.CallRoute(t, ctx, preview, cmd)
 	if err != nil {
@@ -139,8 +142,8 @@ func checkInput(t *cli.Terminal, ctx context.Context, cmd command.Command) error
 }
 
 func issueAll(t *cli.Terminal, ctx context.Context, cmd billing.IssueInvoices) error {
-	drafts, err := cli.CallRoute(t, ctx, api.InvoiceDraftsRoute,
-		api.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
+	drafts, err := cli.CallRoute(t, ctx, ordersapi.InvoiceDraftsRoute,
+		booksapi.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
 	if err != nil {
 		return err
 	}
@@ -169,7 +172,7 @@ func billingSetupCmd(t *cli.Terminal) *cobra.Command {
 		if cmd != (billing.SetUpBilling{}) {
 			return t.Sign(ctx, cmd, t.Tr("saved for future invoices"))
 		}
-		return cli.CallAndPrint(t, ctx, api.BillingSetupRoute, api.Nothing{}, func(s api.BillingSetup) {
+		return cli.CallAndPrint(t, ctx, booksapi.BillingSetupRoute, api.Nothing{}, func(s booksapi.BillingSetup) {
 			printInvoiceParty(t, s.InvoiceParty)
 			t.PrintFields(t.Tr("next"), s.Next, t.Tr("tax rate"), strings.Join(s.TaxRates, " "))
 			printTexts(t, s.Exemption, s.Footer)
@@ -190,8 +193,8 @@ func billingTermsCmd(t *cli.Terminal) *cobra.Command {
 		if cmd != (billing.SetBillingTerms{Client: cmd.Client}) {
 			return t.Sign(ctx, cmd, t.Tr("saved for future invoices"))
 		}
-		return cli.CallAndPrint(t, ctx, api.BillingTermsRoute, api.IDRequest{ID: cmd.Client},
-			func(terms api.BillingTerms) {
+		return cli.CallAndPrint(t, ctx, booksapi.BillingTermsRoute, api.IDRequest{ID: cmd.Client},
+			func(terms booksapi.BillingTerms) {
 				printBillingTerms(t, terms)
 			})
 	})

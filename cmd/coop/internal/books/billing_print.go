@@ -9,9 +9,11 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/ordersapi"
 )
 
-func printInvoiceDrafts(t *cli.Terminal, out api.InvoiceDraftsResponse) {
+func printInvoiceDrafts(t *cli.Terminal, out ordersapi.InvoiceDraftsResponse) {
 	var rows [][]string
 	for _, d := range out.Drafts {
 		rows = append(rows, []string{
@@ -29,7 +31,7 @@ func printInvoiceDrafts(t *cli.Terminal, out api.InvoiceDraftsResponse) {
 }
 
 // printDraftWarnings prints each different warning once.
-func printDraftWarnings(t *cli.Terminal, out api.InvoiceDraftsResponse) {
+func printDraftWarnings(t *cli.Terminal, out ordersapi.InvoiceDraftsResponse) {
 	all, shown := slices.Clone(out.Notes), map[string]bool{}
 	for _, d := range out.Drafts {
 		all = append(all, d.Warnings...)
@@ -42,7 +44,7 @@ func printDraftWarnings(t *cli.Terminal, out api.InvoiceDraftsResponse) {
 	}
 }
 
-func printOverdue(t *cli.Terminal, out api.OverdueResponse) {
+func printOverdue(t *cli.Terminal, out booksapi.OverdueResponse) {
 	var rows [][]string
 	for _, o := range out.Invoices {
 		rows = append(rows, []string{
@@ -69,11 +71,11 @@ func printTexts(t *cli.Terminal, texts ...string) {
 	}
 }
 
-func printInvoiceParty(t *cli.Terminal, p api.InvoiceParty) {
+func printInvoiceParty(t *cli.Terminal, p booksapi.InvoiceParty) {
 	printTexts(t, p.Name, p.Address, p.TaxNumber, " ")
 }
 
-func printClientInvoice(t *cli.Terminal, in api.ClientInvoice) {
+func printClientInvoice(t *cli.Terminal, in booksapi.ClientInvoice) {
 	printInvoiceParty(t, in.Seller)
 	printInvoiceParty(t, in.Buyer)
 	switch {
@@ -87,7 +89,7 @@ func printClientInvoice(t *cli.Terminal, in api.ClientInvoice) {
 		printTexts(t, t.Tr("Credit note %s", in.Number))
 	}
 	t.PrintFields(t.Tr("date"), in.Day, t.Tr("period"), in.From+" – "+in.Until, t.Tr("reference"), in.Reference,
-		t.Tr("corrects"), cmp.Or(in.Corrects, &api.InvoiceLink{}).Number)
+		t.Tr("corrects"), cmp.Or(in.Corrects, &booksapi.InvoiceLink{}).Number)
 	for _, l := range in.Lines {
 		if !l.IsTime {
 			l.Quantity = t.Number(l.Quantity)
@@ -106,18 +108,18 @@ func printClientInvoice(t *cli.Terminal, in api.ClientInvoice) {
 		t.PrintFields(t.Tr("unpaid"), t.Sum(in.Left, in.Unit))
 	}
 	if in.Kind == "invoice" && in.Settled != in.Total {
-		t.PrintFields(t.Tr("pay by"), in.Due, t.Tr("account"), cmp.Or(in.PayTo, &api.PayTo{}).IBAN)
+		t.PrintFields(t.Tr("pay by"), in.Due, t.Tr("account"), cmp.Or(in.PayTo, &booksapi.PayTo{}).IBAN)
 	}
 	printTexts(t, in.Exemption, in.Note, in.Footer)
 }
 
-func printTaxes(t *cli.Terminal, taxes []api.TaxedAmount, unit string) {
+func printTaxes(t *cli.Terminal, taxes []booksapi.TaxedAmount, unit string) {
 	for _, x := range taxes {
 		t.PrintFields(t.Tr("tax"), fmt.Sprintf("%s%% × %s = %s", t.Number(x.Rate), t.Number(x.Net), t.Sum(x.Tax, unit)))
 	}
 }
 
-func printBillingTerms(t *cli.Terminal, terms api.BillingTerms) {
+func printBillingTerms(t *cli.Terminal, terms booksapi.BillingTerms) {
 	printTexts(t, terms.Client.Name)
 	t.PrintFields(t.Tr("description"), terms.Service, t.Tr("tax rate"), terms.Tax, t.Tr("note"), terms.Exemption)
 	for _, p := range terms.Prices {

@@ -5,12 +5,13 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addBooksCommands adds the commands for levies, periods and shares.
 func addBooksCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(periodCmd(t), levyCmd(t), shareCmd(t), dividendCmd(t))
-	cli.MustFind(root, "ledger").AddCommand(cli.ListCmd(t, api.LimitsRoute, printLimits, &cobra.Command{
+	cli.MustFind(root, "ledger").AddCommand(cli.ListCmd(t, booksapi.LimitsRoute, printLimits, &cobra.Command{
 		Use: "limits", Short: "List the accounts that are near a limit or beyond it",
 	}, nil))
 	cli.MustFind(root, "member").AddCommand(leaversCmd(t), unsettledCmd(t))
@@ -21,7 +22,7 @@ func levyCmd(t *cli.Terminal) *cobra.Command {
 		Use: "levy", Aliases: []string{"levies", "dues"},
 		Short: "Show dues and levies",
 	}
-	c.AddCommand(cli.ListCmd(t, api.LeviesRoute, printLevies, &cobra.Command{
+	c.AddCommand(cli.ListCmd(t, booksapi.LeviesRoute, printLevies, &cobra.Command{
 		Use: "list [WHO]", Short: "List the levies and what you would pay if the period closed now",
 		Example: `coop levy list
 coop proposal open --title "Monthly dues" --effect "levy:Dues,dues,5 euro"
@@ -30,7 +31,7 @@ coop proposal open --title "Payment fee" --effect "levy:Fee,trade,1.5% euro"`,
 	return c
 }
 
-func printLevies(t *cli.Terminal, out api.LeviesResponse) {
+func printLevies(t *cli.Terminal, out booksapi.LeviesResponse) {
 	for _, change := range out.Scheduled {
 		t.Warn(change)
 	}
@@ -54,7 +55,7 @@ func printLevies(t *cli.Terminal, out api.LeviesResponse) {
 	}
 }
 
-func printLimits(t *cli.Terminal, out api.LimitsResponse) {
+func printLimits(t *cli.Terminal, out booksapi.LimitsResponse) {
 	var rows [][]string
 	for _, w := range out.Warnings {
 		rows = append(rows, []string{w.Who.Name, t.Number(w.Balance), t.Unit(w.Unit), w.Warning.Text})
@@ -63,7 +64,7 @@ func printLimits(t *cli.Terminal, out api.LimitsResponse) {
 }
 
 func leaversCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.LeaversRoute, func(t *cli.Terminal, out api.LeaversResponse) {
+	return cli.ListCmd(t, booksapi.LeaversRoute, func(t *cli.Terminal, out booksapi.LeaversResponse) {
 		printUnsettled(t, out.Leavers...)
 	}, &cobra.Command{
 		Use: "leavers", Short: "List what is unsettled with former members",
@@ -73,7 +74,7 @@ coop proposal open --title "Write off Bo's debt" --effect estate:Bo,euro,write-o
 }
 
 func unsettledCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.UnsettledRoute, func(t *cli.Terminal, u api.Unsettled) {
+	return cli.ListCmd(t, booksapi.UnsettledRoute, func(t *cli.Terminal, u booksapi.Unsettled) {
 		printUnsettled(t, u)
 	}, &cobra.Command{
 		Use: "unsettled [WHO]", Short: "List what to settle before leaving",
@@ -81,7 +82,7 @@ func unsettledCmd(t *cli.Terminal) *cobra.Command {
 	}, cli.BindWho)
 }
 
-func printUnsettled(t *cli.Terminal, all ...api.Unsettled) {
+func printUnsettled(t *cli.Terminal, all ...booksapi.Unsettled) {
 	var rows [][]string
 	for _, u := range all {
 		add := func(code, what, amount, unit string) {

@@ -6,14 +6,14 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/accounts"
 	"coop/node/service/banking"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addCategoryCommands adds the commands for categories, entries and corrections.
 func addCategoryCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "category", Short: "Manage the categories that say what money was for"}
 	c.AddCommand(
-		cli.ListCmd(t, api.CategoriesRoute, printBookCategories, &cobra.Command{
+		cli.ListCmd(t, booksapi.CategoriesRoute, printBookCategories, &cobra.Command{
 			Use: "list", Short: "List the categories",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
@@ -41,7 +41,7 @@ func categoryEditCmd(t *cli.Terminal) *cobra.Command {
 	}, "category saved")
 }
 
-func printBookCategories(t *cli.Terminal, out api.CategoriesResponse) {
+func printBookCategories(t *cli.Terminal, out booksapi.CategoriesResponse) {
 	var rows [][]string
 	for _, c := range out.Categories {
 		status := ""
@@ -84,7 +84,9 @@ func (f *purposeFlags) add(c *cobra.Command) {
 }
 
 // read returns what the flags change. was is the description that the entry has, or nil.
-func (f *purposeFlags) read(t *cli.Terminal, c *cobra.Command, was *api.Attached) (w banking.EntryPurpose, err error) {
+func (f *purposeFlags) read(
+	t *cli.Terminal, c *cobra.Command, was *booksapi.Attached,
+) (w banking.EntryPurpose, err error) {
 	w = f.purpose
 	w.Categories = cli.IfGiven(c, "category", &f.categories)
 	if tax := includedTax(c); len(tax) > 0 {

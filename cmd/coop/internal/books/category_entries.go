@@ -10,18 +10,19 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/banking"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func entryCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "entry", Short: "Correct entries, and move amounts between categories"}
 	c.AddCommand(
-		cli.ListCmd(t, api.BookEntriesRoute, printBookEntries, &cobra.Command{
+		cli.ListCmd(t, booksapi.BookEntriesRoute, printBookEntries, &cobra.Command{
 			Use: "list", Short: "List recent corrections and the entries between categories",
 			Annotations: cli.ListOf("Corrections", "Entries"),
-		}, func(q *api.BookEntriesRequest, in *cli.Inputs) {
+		}, func(q *booksapi.BookEntriesRequest, in *cli.Inputs) {
 			in.StringVar(&q.Search, "search", "", "search all entries by description, category or receipt")
 		}),
-		cli.QueryCmd(t, api.BookEntryRoute, printBookEntry, &cobra.Command{
+		cli.QueryCmd(t, booksapi.BookEntryRoute, printBookEntry, &cobra.Command{
 			Use: "show ID", Short: "Show an entry with its receipts and corrections",
 		}, cli.BindID),
 		entryAddCmd(t), entryCorrectCmd(t),
@@ -83,7 +84,7 @@ func entryCorrectCmd(t *cli.Terminal) *cobra.Command {
 		Args:    cli.Args(cobra.RangeArgs(1, 2)),
 		Example: "coop entry correct 3f2a Bo\ncoop entry correct 3f2a --category rent",
 		RunE: func(c *cobra.Command, a []string) error {
-			was, err := cli.CallRoute(t, c.Context(), api.BookEntryRoute, api.IDRequest{ID: a[0]})
+			was, err := cli.CallRoute(t, c.Context(), booksapi.BookEntryRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}
@@ -104,7 +105,7 @@ func joinStated(texts ...string) string {
 }
 
 // describePurpose says in one line what an entry was for, without its description.
-func describePurpose(t *cli.Terminal, p api.EntryPurpose, unit string) string {
+func describePurpose(t *cli.Terminal, p booksapi.EntryPurpose, unit string) string {
 	switch {
 	case p.Shares != "":
 		return t.Tr("shares of the class %s", cli.Line(p.Shares))
@@ -122,14 +123,14 @@ func describePurpose(t *cli.Terminal, p api.EntryPurpose, unit string) string {
 	return joinStated(parts...)
 }
 
-func describeSide(t *cli.Terminal, s api.EntrySide, unit string) string {
+func describeSide(t *cli.Terminal, s booksapi.EntrySide, unit string) string {
 	if s.Other == nil {
 		return describePurpose(t, s.EntryPurpose, unit)
 	}
 	return joinStated(counterAccount(t, *s.Other, s.PayoutTo), describePurpose(t, s.EntryPurpose, unit))
 }
 
-func describeBooking(t *cli.Terminal, e api.BookEntry) string {
+func describeBooking(t *cli.Terminal, e booksapi.BookEntry) string {
 	if e.From != nil {
 		moved := cli.Line(e.From.Name) + " → " + cli.Line(e.To.Name)
 		if e.Account != nil {
@@ -137,10 +138,11 @@ func describeBooking(t *cli.Terminal, e api.BookEntry) string {
 		}
 		return moved
 	}
-	return describeSide(t, api.EntrySide{Other: e.Other, PayoutTo: e.PayoutTo, EntryPurpose: e.EntryPurpose}, e.Unit)
+	return describeSide(t, booksapi.EntrySide{Other: e.Other, PayoutTo: e.PayoutTo, EntryPurpose: e.EntryPurpose},
+		e.Unit)
 }
 
-func describeEntryCorrection(t *cli.Terminal, c api.EntryCorrection) string {
+func describeEntryCorrection(t *cli.Terminal, c booksapi.EntryCorrection) string {
 	after := describeSide(t, c.After, c.Unit)
 	if c.Reverse {
 		after = entryWord(t, "reversed")
@@ -148,7 +150,7 @@ func describeEntryCorrection(t *cli.Terminal, c api.EntryCorrection) string {
 	return strings.TrimSpace(describeSide(t, c.Before, c.Unit) + " → " + after)
 }
 
-func printBookEntries(t *cli.Terminal, out api.BookEntriesResponse) {
+func printBookEntries(t *cli.Terminal, out booksapi.BookEntriesResponse) {
 	var rows [][]string
 	for _, c := range out.Corrections {
 		rows = append(rows, []string{t.ID(c.ID.String()), t.Date(c.Time), t.Amount(c.Amount, c.Unit),
@@ -165,7 +167,7 @@ func printBookEntries(t *cli.Terminal, out api.BookEntriesResponse) {
 	t.PrintTable([]string{"ID", "DATE", "AMOUNT", "ACCOUNT", "STATUS", "NOTE"}, rows)
 }
 
-func printBookEntry(t *cli.Terminal, e api.BookEntryResponse) {
+func printBookEntry(t *cli.Terminal, e booksapi.BookEntryResponse) {
 	account := ""
 	if e.Account != nil {
 		account = t.AccountName(*e.Account)
@@ -175,7 +177,7 @@ func printBookEntry(t *cli.Terminal, e api.BookEntryResponse) {
 		"description", cli.Line(e.Attached.Text()), "attachments", shared.DescribeAttachment(t, e.Attached),
 		"signed by", cli.JoinNames(e.By))
 	if e.Import != nil && e.MayReverse {
-		printImports(t, []api.StatementImport{*e.Import})
+		printImports(t, []booksapi.StatementImport{*e.Import})
 	}
 	for _, c := range e.Corrections {
 		t.PrintFields("correction",

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func dividendCmd(t *cli.Terminal) *cobra.Command {
@@ -14,14 +14,14 @@ func dividendCmd(t *cli.Terminal) *cobra.Command {
 		Use: "dividend", Aliases: []string{"dividends"},
 		Short: "Show dividends and how they are divided",
 	}
-	list := cli.ListCmd(t, api.DividendsRoute, printDividends, &cobra.Command{
+	list := cli.ListCmd(t, booksapi.DividendsRoute, printDividends, &cobra.Command{
 		Use: "list", Short: "List proposed and paid dividends",
 		Example: `coop dividend list
 coop proposal open --title "Dividend 2027" --effect "dividend:600 euro,1,4"`,
 	}, nil)
-	show := cli.QueryCmd(t, api.DividendRoute, printDividend, &cobra.Command{
+	show := cli.QueryCmd(t, booksapi.DividendRoute, printDividend, &cobra.Command{
 		Use: "show ID", Short: "Show how a dividend is divided",
-	}, func(q *api.DividendRequest, in *cli.Inputs) {
+	}, func(q *booksapi.DividendRequest, in *cli.Inputs) {
 		in.Required(&q.ID)
 		in.StringVar(&q.Who, "who", "", "whose part to explain (default: yours)")
 	})
@@ -29,7 +29,7 @@ coop proposal open --title "Dividend 2027" --effect "dividend:600 euro,1,4"`,
 	return c
 }
 
-func printDividends(t *cli.Terminal, out api.DividendsResponse) {
+func printDividends(t *cli.Terminal, out booksapi.DividendsResponse) {
 	if len(out.Dividends) == 0 {
 		t.Note("No dividend has been proposed or paid.")
 		return
@@ -51,7 +51,7 @@ func printDividends(t *cli.Terminal, out api.DividendsResponse) {
 	t.PrintTable([]string{"ID", cli.PipeOnly, "WHEN", "PERIODS", "AMOUNT", "YOUR PART", "CURRENCY"}, rows)
 }
 
-func printDividend(t *cli.Terminal, d api.DividendResponse) {
+func printDividend(t *cli.Terminal, d booksapi.DividendResponse) {
 	var rows [][]string
 	for _, p := range d.Portions {
 		rows = append(rows, []string{

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/node/command"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addFundCommands adds the commands for funds, expense claims, budget rounds, bills and journal entries.
@@ -20,12 +20,12 @@ func fundCmd(t *cli.Terminal) *cobra.Command {
 		Use: "fund", Aliases: []string{"funds"}, Short: "Set money aside for a purpose",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.FundsRoute, func(t *cli.Terminal, out api.FundsResponse) {
+		cli.ListCmd(t, booksapi.FundsRoute, func(t *cli.Terminal, out booksapi.FundsResponse) {
 			printFunds(t, out.Funds...)
 		}, &cobra.Command{
 			Use: "list", Short: "List the treasury and the funds",
 		}, nil),
-		cli.QueryCmd(t, api.FundRoute, func(t *cli.Terminal, f api.Fund) { printFunds(t, f) }, &cobra.Command{
+		cli.QueryCmd(t, booksapi.FundRoute, func(t *cli.Terminal, f booksapi.Fund) { printFunds(t, f) }, &cobra.Command{
 			Use: "show FUND", Short: "Show a fund's balances",
 		}, cli.BindID),
 		fundProposeCmd(t),
@@ -33,7 +33,7 @@ func fundCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printFunds(t *cli.Terminal, all ...api.Fund) {
+func printFunds(t *cli.Terminal, all ...booksapi.Fund) {
 	var rows [][]string
 	for _, f := range all {
 		id, name := t.ID(f.ID.String()), t.AccountName(f.Who)

@@ -9,6 +9,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func billCmd(t *cli.Terminal) *cobra.Command {
@@ -17,10 +18,10 @@ func billCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		billSendCmd(t),
-		cli.ListCmd(t, api.BillsRoute, printBills, &cobra.Command{
+		cli.ListCmd(t, booksapi.BillsRoute, printBills, &cobra.Command{
 			Use: "list", Short: "List bills, newest first",
 		}, nil),
-		cli.QueryCmd(t, api.BillRoute, printBill, &cobra.Command{
+		cli.QueryCmd(t, booksapi.BillRoute, printBill, &cobra.Command{
 			Use: "show ID", Short: "Show who has paid a bill",
 		}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "cancel ID", Short: "Cancel the unanswered requests of your bill"},
@@ -100,7 +101,7 @@ coop bill send --file january.csv --unit euro --note "January vegetables" --dry-
 				return err
 			}
 			if batch.dryRun {
-				return tryBatch(t, c, api.BillPreviewRoute, cmd, printBill)
+				return tryBatch(t, c, booksapi.BillPreviewRoute, cmd, printBill)
 			}
 			return t.Sign(c.Context(), cmd, t.Tr("bill sent"), "coop bill show ID")
 		},
@@ -114,7 +115,7 @@ coop bill send --file january.csv --unit euro --note "January vegetables" --dry-
 	return c
 }
 
-func printBills(t *cli.Terminal, out api.BillsResponse) {
+func printBills(t *cli.Terminal, out booksapi.BillsResponse) {
 	if len(out.Bills) == 0 {
 		t.Note("No bills.")
 		return
@@ -129,7 +130,7 @@ func printBills(t *cli.Terminal, out api.BillsResponse) {
 	t.PrintTable([]string{"ID", "WHEN", "TO", "TOTAL", "PAID", "CURRENCY", "NOTE"}, rows)
 }
 
-func printBill(t *cli.Terminal, b api.Bill) {
+func printBill(t *cli.Terminal, b booksapi.Bill) {
 	t.PrintTableWarnings(b.Warnings)
 	fmt.Fprintln(t.Out, cli.Line(b.Note))
 	t.PrintFields(

@@ -11,6 +11,8 @@ import (
 	"coop/crdt/reason"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/marketapi"
 )
 
 func expenseCmd(t *cli.Terminal) *cobra.Command {
@@ -19,7 +21,7 @@ func expenseCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		expenseClaimCmd(t), expenseListCmd(t),
-		cli.QueryCmd(t, api.ExpenseRoute, printExpenseClaim, &cobra.Command{
+		cli.QueryCmd(t, booksapi.ExpenseRoute, printExpenseClaim, &cobra.Command{
 			Use: "show ID", Short: "Show a claim and its approvals",
 		}, cli.BindID),
 		expenseApproveCmd(t), expenseRefuseCmd(t),
@@ -68,7 +70,7 @@ coop expense claim 30 --note Seeds --fund Garden`,
 
 // claimOutcome returns done, followed by the amount of a claim and what has become of it.
 func claimOutcome(t *cli.Terminal, c *cobra.Command, id, done string) string {
-	e, err := cli.CallRoute(t, c.Context(), api.ExpenseRoute, api.IDRequest{ID: id})
+	e, err := cli.CallRoute(t, c.Context(), booksapi.ExpenseRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return done
 	}
@@ -76,7 +78,7 @@ func claimOutcome(t *cli.Terminal, c *cobra.Command, id, done string) string {
 	return fmt.Sprintf("%s: %s (%s)", done, t.Sum(e.Amount, e.Unit), claimProgress(t, e))
 }
 
-func claimProgress(t *cli.Terminal, e api.ExpenseClaim) string {
+func claimProgress(t *cli.Terminal, e booksapi.ExpenseClaim) string {
 	switch e.Status {
 	case "open":
 		return e.Awaits.Text
@@ -93,9 +95,9 @@ func claimProgress(t *cli.Terminal, e api.ExpenseClaim) string {
 }
 
 func expenseListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ExpensesRoute, printExpenseClaims, &cobra.Command{
+	return cli.ListCmd(t, booksapi.ExpensesRoute, printExpenseClaims, &cobra.Command{
 		Use: "list [WHO]", Short: "List expense claims, newest first",
-	}, func(q *api.ExpensesRequest, in *cli.Inputs) {
+	}, func(q *booksapi.ExpensesRequest, in *cli.Inputs) {
 		in.Optional(&q.Who)
 		in.StringVar(&q.Status, "status", "", "filter by status: open, paid or cancelled")
 		in.StringVar(&q.Fund, "fund", "", "filter by fund")
@@ -103,7 +105,7 @@ func expenseListCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printExpenseClaims(t *cli.Terminal, out api.ExpensesResponse) {
+func printExpenseClaims(t *cli.Terminal, out booksapi.ExpensesResponse) {
 	if len(out.Expenses) == 0 {
 		t.Note("No expense claims.")
 		return
@@ -118,13 +120,13 @@ func printExpenseClaims(t *cli.Terminal, out api.ExpensesResponse) {
 	t.PrintTable([]string{"ID", "WHEN", "NAME", "AMOUNT", "CURRENCY", "FUND", cli.PipeOnly, "NOTE", "STATUS"}, rows)
 }
 
-func printExpenseClaim(t *cli.Terminal, e api.ExpenseClaim) {
+func printExpenseClaim(t *cli.Terminal, e booksapi.ExpenseClaim) {
 	fmt.Fprintln(t.Out, cli.Line(e.Note))
 	t.PrintFields(
 		t.Tr("amount"), t.Sum(e.Amount, e.Unit), t.Tr("claimed by"), e.By.Name, t.Tr("recipient"), e.Payee.Name,
 		t.Tr("fund"), t.AccountName(e.Fund), t.Tr("date"), t.When(e.Time),
 		t.Tr("status"), t.WithPending(claimProgress(t, e), e.Committed),
-		t.Tr("receipts"), shared.DescribePhotos(t, api.Listing{Photos: e.Receipts}),
+		t.Tr("receipts"), shared.DescribePhotos(t, marketapi.Listing{Photos: e.Receipts}),
 		t.Tr("spent on"), e.Day, t.Tr("description"), e.Attached.Text(),
 		t.Tr("attachments"), shared.DescribeAttachment(t, e.Attached),
 	)
@@ -181,7 +183,7 @@ func expenseReceiptCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "receipt ID FILE", Args: cli.Args(cobra.ExactArgs(2)), Short: "Save a claim's receipt as a JPEG file",
 		RunE: func(c *cobra.Command, a []string) error {
-			e, err := cli.CallRoute(t, c.Context(), api.ExpenseRoute, api.IDRequest{ID: a[0]})
+			e, err := cli.CallRoute(t, c.Context(), booksapi.ExpenseRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

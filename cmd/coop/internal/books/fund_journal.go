@@ -10,6 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func journalEntryCmd(t *cli.Terminal) *cobra.Command {
@@ -18,10 +19,10 @@ func journalEntryCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		journalProposeCmd(t),
-		cli.ListCmd(t, api.JournalEntriesRoute, printJournalEntries, &cobra.Command{
+		cli.ListCmd(t, booksapi.JournalEntriesRoute, printJournalEntries, &cobra.Command{
 			Use: "list", Short: "List combined payments, newest first",
 		}, nil),
-		cli.QueryCmd(t, api.JournalEntryRoute, printJournalEntry, &cobra.Command{
+		cli.QueryCmd(t, booksapi.JournalEntryRoute, printJournalEntry, &cobra.Command{
 			Use: "show ID", Short: "Show a combined payment and who has accepted it",
 		}, cli.BindID),
 		&cobra.Command{
@@ -62,7 +63,7 @@ coop journal propose --file trip.csv --unit euro --note "Trip costs" --dry-run`,
 				return err
 			}
 			if batch.dryRun {
-				return tryBatch(t, c, api.JournalPreviewRoute, cmd, printJournalEntry)
+				return tryBatch(t, c, booksapi.JournalPreviewRoute, cmd, printJournalEntry)
 			}
 			return t.SignAndDescribe(c.Context(), cmd, func(m api.CommandResult) string {
 				return journalOutcome(t, c, m.ID.String(), t.Tr("combined payment proposed"))
@@ -84,14 +85,14 @@ func journalDeclineCmd(t *cli.Terminal) *cobra.Command {
 
 // journalOutcome returns done, followed by what has become of an entry.
 func journalOutcome(t *cli.Terminal, c *cobra.Command, id, done string) string {
-	j, err := cli.CallRoute(t, c.Context(), api.JournalEntryRoute, api.IDRequest{ID: id})
+	j, err := cli.CallRoute(t, c.Context(), booksapi.JournalEntryRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return done
 	}
 	return fmt.Sprintf("%s (%s)", done, journalProgress(t, j))
 }
 
-func journalProgress(t *cli.Terminal, j api.JournalEntry) string {
+func journalProgress(t *cli.Terminal, j booksapi.JournalEntry) string {
 	var awaited []string
 	for _, who := range j.Awaited {
 		awaited = append(awaited, who.Name)
@@ -110,7 +111,7 @@ func journalProgress(t *cli.Terminal, j api.JournalEntry) string {
 	return t.Tr("ready to be paid")
 }
 
-func printJournalEntries(t *cli.Terminal, out api.JournalEntriesResponse) {
+func printJournalEntries(t *cli.Terminal, out booksapi.JournalEntriesResponse) {
 	if len(out.Entries) == 0 {
 		t.Note("No combined payments.")
 		return
@@ -125,7 +126,7 @@ func printJournalEntries(t *cli.Terminal, out api.JournalEntriesResponse) {
 	t.PrintTable([]string{"ID", "WHEN", "NAME", cli.PipeOnly, "NOTE", "STATUS"}, rows)
 }
 
-func printJournalEntry(t *cli.Terminal, j api.JournalEntry) {
+func printJournalEntry(t *cli.Terminal, j booksapi.JournalEntry) {
 	t.PrintTableWarnings(j.Warnings)
 	fmt.Fprintln(t.Out, cli.Line(j.Note))
 	t.PrintFields(t.Tr("status"), t.WithPending(journalProgress(t, j), j.Committed), t.Tr("note"), j.Answer)

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/node/command"
 	"coop/node/service/payments"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func budgetRoundCmd(t *cli.Terminal) *cobra.Command {
@@ -18,10 +18,10 @@ func budgetRoundCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		roundOpenCmd(t),
-		cli.ListCmd(t, api.RoundsRoute, printBudgetRounds, &cobra.Command{
+		cli.ListCmd(t, booksapi.RoundsRoute, printBudgetRounds, &cobra.Command{
 			Use: "list", Short: "List budget rounds, newest first",
 		}, nil),
-		cli.QueryCmd(t, api.RoundRoute, printBudgetRound, &cobra.Command{
+		cli.QueryCmd(t, booksapi.RoundRoute, printBudgetRound, &cobra.Command{
 			Use: "show ROUND", Short: "Show a round's projects and pledges",
 		}, cli.BindID),
 		roundProposeCmd(t), roundPledgeCmd(t), roundCloseCmd(t),
@@ -29,7 +29,7 @@ func budgetRoundCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printBudgetRounds(t *cli.Terminal, out api.RoundsResponse) {
+func printBudgetRounds(t *cli.Terminal, out booksapi.RoundsResponse) {
 	if len(out.Rounds) == 0 {
 		t.Note("No budget rounds.")
 		return
@@ -44,7 +44,7 @@ func printBudgetRounds(t *cli.Terminal, out api.RoundsResponse) {
 	t.PrintTable([]string{"ID", "TITLE", "AMOUNT", "CURRENCY", "STATUS", "CLOSES"}, rows)
 }
 
-func printBudgetRound(t *cli.Terminal, r api.BudgetRound) {
+func printBudgetRound(t *cli.Terminal, r booksapi.BudgetRound) {
 	fmt.Fprintln(t.Out, cli.Line(r.Title))
 	t.PrintFields(
 		t.Tr("amount"), t.Sum(r.Amount, r.Unit), t.Tr("fund"), t.AccountName(r.Fund),

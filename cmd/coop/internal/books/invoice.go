@@ -15,6 +15,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addOrderInvoiceCommands adds the commands that concern suppliers' invoices.
@@ -29,14 +30,14 @@ func addOrderInvoiceCommands(t *cli.Terminal, root *cobra.Command) {
 // commonInvoiceCmds returns the commands that are the same for invoices with and without an order.
 func commonInvoiceCmds(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
-		cli.ListCmd(t, api.InvoicesRoute, printInvoices, &cobra.Command{
+		cli.ListCmd(t, booksapi.InvoicesRoute, printInvoices, &cobra.Command{
 			Use: "list [SUPPLIER]", Short: "List invoices and credit notes, newest first",
-		}, func(q *api.InvoicesRequest, in *cli.Inputs) {
+		}, func(q *booksapi.InvoicesRequest, in *cli.Inputs) {
 			in.Optional(&q.Supplier)
 			in.StringVar(&q.Order, "order", "", "list only the invoices of this order")
 			in.StringVar(&q.Search, "search", "", "words in the number, total, note, supplier or order")
 		}),
-		cli.QueryCmd(t, api.InvoiceRoute, printInvoice, &cobra.Command{
+		cli.QueryCmd(t, booksapi.InvoiceRoute, printInvoice, &cobra.Command{
 			Use: "show ID", Short: "Show an invoice and its history",
 		}, cli.BindID),
 		cli.Declare(t, &cobra.Command{Use: "withdraw ID", Short: "Withdraw an invoice, and take back what it booked"},
@@ -70,8 +71,8 @@ coop order invoice 3f2a 6 --credit --returned 6`,
 			if slices.ContainsFunc(f.names, c.Flags().Changed) {
 				return cli.UsageError("give the invoice's total after the order's ID")
 			}
-			return cli.CallAndPrint(t, c.Context(), api.InvoiceSummaryRoute, api.IDRequest{ID: a[0]},
-				func(s api.InvoiceSummary) {
+			return cli.CallAndPrint(t, c.Context(), booksapi.InvoiceSummaryRoute, api.IDRequest{ID: a[0]},
+				func(s booksapi.InvoiceSummary) {
 					printInvoiceSummary(t, s)
 				})
 		},
@@ -93,7 +94,7 @@ func invoiceCorrectCmd(t *cli.Terminal) *cobra.Command {
 			} else if !removePhotos && !slices.ContainsFunc(f.names, c.Flags().Changed) {
 				return cli.UsageError("give the correct total, or a flag for what to change")
 			}
-			old, err := cli.CallRoute(t, c.Context(), api.InvoiceRoute, api.IDRequest{ID: a[0]})
+			old, err := cli.CallRoute(t, c.Context(), booksapi.InvoiceRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}
@@ -115,7 +116,7 @@ type invoiceFlags struct {
 	cmd            orders.EnterInvoice
 	orders, photos []string
 	attached       attachmentFlags
-	was            *api.Attached // the attachments of the invoice that is being corrected
+	was            *booksapi.Attached // the attachments of the invoice that is being corrected
 	dryRun         bool
 	names          []string // of all these flags
 }
@@ -161,7 +162,7 @@ func (f *invoiceFlags) enter(t *cli.Terminal, c *cobra.Command, photos []string,
 		return err
 	}
 	if f.dryRun {
-		return cli.CallAndPrint(t, c.Context(), api.InvoicePreviewRoute, cmd, func(in api.InvoiceResponse) {
+		return cli.CallAndPrint(t, c.Context(), booksapi.InvoicePreviewRoute, cmd, func(in booksapi.InvoiceResponse) {
 			printInvoice(t, in)
 		})
 	}
@@ -176,7 +177,7 @@ func signInvoice(t *cli.Terminal, ctx context.Context, cmd command.Command, id, 
 			return err
 		}
 		// The invoice is saved even if this fails, and then only the summaries are missing.
-		in, _ := api.Call(ctx, client, api.InvoiceRoute, api.IDRequest{ID: cmp.Or(id, made.ID.String())})
+		in, _ := api.Call(ctx, client, booksapi.InvoiceRoute, api.IDRequest{ID: cmp.Or(id, made.ID.String())})
 		if in.Approval != "" {
 			done = describeApproval(t, in.Status, in.Approval)
 		}
@@ -203,7 +204,7 @@ func invoicePhotoCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "photo ID FILE", Args: cli.Args(cobra.ExactArgs(2)), Short: "Save a photo of an invoice as a JPEG file",
 		RunE: func(c *cobra.Command, a []string) error {
-			in, err := cli.CallRoute(t, c.Context(), api.InvoiceRoute, api.IDRequest{ID: a[0]})
+			in, err := cli.CallRoute(t, c.Context(), booksapi.InvoiceRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

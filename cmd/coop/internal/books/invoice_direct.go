@@ -6,6 +6,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // invoiceCmd returns the commands for invoices that name their party, and not their orders.
@@ -55,7 +56,7 @@ func correctDirectInvoiceCmd(t *cli.Terminal) *cobra.Command {
 			if len(a) == 2 {
 				f.cmd.Total = a[1]
 			}
-			old, err := cli.CallRoute(t, c.Context(), api.InvoiceRoute, api.IDRequest{ID: a[0]})
+			old, err := cli.CallRoute(t, c.Context(), booksapi.InvoiceRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}
@@ -90,7 +91,7 @@ func (f *directInvoiceFlags) bind(c *cobra.Command) {
 }
 
 // book signs the invoice, whose attachments so far are was.
-func (f *directInvoiceFlags) book(t *cli.Terminal, c *cobra.Command, was *api.Attached, done string) (err error) {
+func (f *directInvoiceFlags) book(t *cli.Terminal, c *cobra.Command, was *booksapi.Attached, done string) (err error) {
 	cmd := f.cmd
 	cmd.Tax, cmd.Reduces = invoiceTax(c), cli.IfGiven(c, "reduces", &f.reduces)
 	cmd.Number, cmd.Category = cli.IfGiven(c, "number", &f.number), cli.IfGiven(c, "category", &f.category)

@@ -7,10 +7,11 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/marketapi"
 )
 
-func printInvoices(t *cli.Terminal, out api.InvoicesResponse) {
+func printInvoices(t *cli.Terminal, out booksapi.InvoicesResponse) {
 	var rows [][]string
 	for _, in := range out.Invoices {
 		var titles []string
@@ -32,7 +33,7 @@ func printInvoices(t *cli.Terminal, out api.InvoicesResponse) {
 			t.ID(in.ID.String()), in.Day, cli.Line(in.Supplier.Name), cli.Line(in.Number), t.Number(in.Total),
 			t.Unit(in.Unit),
 			t.Cell(status), strings.Join(titles, ", "), t.Cell(kind),
-			t.Cell(cmp.Or(in.Payment, &api.Settlement{}).Status),
+			t.Cell(cmp.Or(in.Payment, &booksapi.Settlement{}).Status),
 		})
 	}
 	if len(rows) == 0 {
@@ -50,7 +51,7 @@ func printInvoices(t *cli.Terminal, out api.InvoicesResponse) {
 	}
 }
 
-// noteApproval says that the last change of the named invoice is not booked, if it has an [api.Invoice.Approval].
+// noteApproval says that the last change of the named invoice is not booked, if it has an [booksapi.Invoice.Approval].
 func noteApproval(t *cli.Terminal, name, status, approval string) {
 	if approval != "" {
 		t.Note("%s: %s", cli.Line(name), describeApproval(t, status, approval))
@@ -69,7 +70,7 @@ func describeApproval(t *cli.Terminal, status, approval string) string {
 	return t.Tr("correction declined")
 }
 
-func printPartyBalance(t *cli.Terminal, b api.PartyBalance) {
+func printPartyBalance(t *cli.Terminal, b booksapi.PartyBalance) {
 	if amount, negative := strings.CutPrefix(b.Amount.Amount, "-"); negative {
 		t.Note("%s owes the co-op %s", cli.Line(b.Who.Name), t.Sum(amount, b.Unit))
 	} else {
@@ -78,14 +79,14 @@ func printPartyBalance(t *cli.Terminal, b api.PartyBalance) {
 }
 
 // printInvoiceBalance says what is owed, if an invoice has no order, and what is held back.
-func printInvoiceBalance(t *cli.Terminal, in api.InvoiceResponse) {
+func printInvoiceBalance(t *cli.Terminal, in booksapi.InvoiceResponse) {
 	if in.Balance != nil {
 		printPartyBalance(t, *in.Balance)
 	}
 	t.Warn(in.Held)
 }
 
-func printInvoice(t *cli.Terminal, in api.InvoiceResponse) {
+func printInvoice(t *cli.Terminal, in booksapi.InvoiceResponse) {
 	sum := func(n, how string) string {
 		switch {
 		case strings.Trim(n, "0.") == "":
@@ -103,7 +104,7 @@ func printInvoice(t *cli.Terminal, in api.InvoiceResponse) {
 		t.Tr("delivery"), sum(in.Delivery, in.DeliverySharing), t.Tr("discount"), sum(in.Discount, in.DiscountSharing),
 		t.Tr("deposits"), sum(in.Deposits, ""), t.Tr("credited"), sum(in.Returned, ""),
 		t.Tr("shelf"), sum(in.Shelf, ""), t.Tr("note"), in.Note,
-		t.Tr("photos"), shared.DescribePhotos(t, api.Listing{Photos: in.Photos}),
+		t.Tr("photos"), shared.DescribePhotos(t, marketapi.Listing{Photos: in.Photos}),
 		t.Tr("description"), in.Attached.Text(), t.Tr("attachments"), shared.DescribeAttachment(t, in.Attached),
 	)
 	printTaxes(t, in.Taxes, in.Unit)
@@ -113,7 +114,7 @@ func printInvoice(t *cli.Terminal, in api.InvoiceResponse) {
 	if in.Fund != nil {
 		t.PrintFields(t.Tr("fund"), t.AccountName(*in.Fund))
 	}
-	for _, v := range append([]api.Invoice{in.Invoice}, in.Earlier...) {
+	for _, v := range append([]booksapi.Invoice{in.Invoice}, in.Earlier...) {
 		what := fmt.Sprintf("%s, %s, %s", t.When(v.Time), v.By.Name, t.Sum(v.Total, v.Unit))
 		if v.Approval != "" {
 			what += ", " + describeApproval(t, v.Status, v.Approval)
@@ -129,7 +130,7 @@ func printInvoice(t *cli.Terminal, in api.InvoiceResponse) {
 	}
 }
 
-func printInvoiceSummary(t *cli.Terminal, s api.InvoiceSummary) {
+func printInvoiceSummary(t *cli.Terminal, s booksapi.InvoiceSummary) {
 	supplier := t.Sum(s.SupplierGets, s.Unit)
 	if !s.Invoiced {
 		supplier = t.Tr("%s (estimated)", supplier)
@@ -143,7 +144,7 @@ func printInvoiceSummary(t *cli.Terminal, s api.InvoiceSummary) {
 	t.Warn(s.Held)
 }
 
-// describeCause words the cause of an [api.DifferenceCause].
+// describeCause words the cause of an [booksapi.DifferenceCause].
 func describeCause(t *cli.Terminal, cause string) string {
 	return map[string]string{
 		"markup": t.Tr("markup"), "rounding": t.Tr("rounding"), "surplus": t.Tr("surplus goods"),

@@ -10,6 +10,7 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func payCmd(t *cli.Terminal) *cobra.Command {
@@ -48,8 +49,8 @@ func previewPayment(t *cli.Terminal, ctx context.Context, cmd payments.Pay) erro
 	if err := t.Try(ctx, cmd); err != nil {
 		return err
 	}
-	p, err := cli.CallRoute(t, ctx, api.PreviewRoute,
-		api.PreviewRequest{Who: cmd.Who, Amount: cmd.Amount, Unit: cmd.Unit, Day: cmd.Day})
+	p, err := cli.CallRoute(t, ctx, booksapi.PreviewRoute,
+		booksapi.PreviewRequest{Who: cmd.Who, Amount: cmd.Amount, Unit: cmd.Unit, Day: cmd.Day})
 	if err != nil {
 		return err
 	}
@@ -181,7 +182,7 @@ func disableAutoAccept(t *cli.Terminal, ctx context.Context, unit string) error 
 
 // showAutoAccept prints the user's auto-accept rules.
 func showAutoAccept(t *cli.Terminal, ctx context.Context) error {
-	return cli.CallAndPrint(t, ctx, api.RulesRoute, api.Nothing{}, func(out api.RulesResponse) {
+	return cli.CallAndPrint(t, ctx, booksapi.RulesRoute, api.Nothing{}, func(out booksapi.RulesResponse) {
 		var rows [][]string
 		for _, r := range out.Rules {
 			from := t.Tr("anyone")
@@ -229,7 +230,7 @@ func cancelCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func completePayments(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.PaymentsRoute, api.PaymentsRequest{})
+	all, err := cli.CallRoute(t, ctx, booksapi.PaymentsRoute, booksapi.PaymentsRequest{})
 	for _, p := range all.Payments {
 		what := fmt.Sprintf("%s → %s %s %s", p.From.Name, p.To.Name, p.Amount, p.Unit)
 		out = append(out, cobra.CompletionWithDesc(p.ID.Short(), cli.Line(what)))

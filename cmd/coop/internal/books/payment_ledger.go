@@ -15,6 +15,7 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func ledgerCmd(t *cli.Terminal) *cobra.Command {
@@ -35,7 +36,7 @@ func ledgerCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func paymentsCmd(t *cli.Terminal) *cobra.Command {
-	var q api.PaymentsRequest
+	var q booksapi.PaymentsRequest
 	var asCSV *bool
 	c := &cobra.Command{
 		Use: "payments [WHO]", Short: "List payments and requests, newest first", Args: cli.Args(cobra.MaximumNArgs(1)),
@@ -46,7 +47,7 @@ func paymentsCmd(t *cli.Terminal) *cobra.Command {
 				return err
 			}
 			q.Who = strings.Join(a, "")
-			out, err := cli.CallAllPages(t, c.Context(), api.PaymentsRoute, q)
+			out, err := cli.CallAllPages(t, c.Context(), booksapi.PaymentsRoute, q)
 			if err != nil {
 				return err
 			}
@@ -71,7 +72,7 @@ func periodFlags(c *cobra.Command, from, to *string) {
 }
 
 func statementCmd(t *cli.Terminal) *cobra.Command {
-	var q api.StatementRequest
+	var q booksapi.StatementRequest
 	var asCSV *bool
 	c := &cobra.Command{
 		Use: "statement [WHO]", Short: "Show an account statement",
@@ -85,7 +86,7 @@ listed separately.`,
 		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --until 2027-12-31 --csv > 2027.csv",
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Who = strings.Join(a, "")
-			out, err := cli.CallAllPages(t, c.Context(), api.StatementRoute, q)
+			out, err := cli.CallAllPages(t, c.Context(), booksapi.StatementRoute, q)
 			if err != nil {
 				return err
 			}
@@ -107,7 +108,7 @@ listed separately.`,
 }
 
 // printStatement prints an opening balance, the transactions since then, and the pending payments.
-func printStatement(t *cli.Terminal, s api.StatementResponse, from string) {
+func printStatement(t *cli.Terminal, s booksapi.StatementResponse, from string) {
 	if day, err := parse.Day(from); err == nil {
 		from = day.Format(time.DateOnly)
 	}
@@ -155,25 +156,25 @@ func printStatement(t *cli.Terminal, s api.StatementResponse, from string) {
 
 // LedgerResult is the JSON response of "ledger" and "ledger show".
 type LedgerResult struct {
-	api.AccountsResponse
-	Budgets  []api.Budget  `json:"budgets"`
-	Payments []api.Payment `json:"payments"`
+	booksapi.AccountsResponse
+	Budgets  []booksapi.Budget `json:"budgets"`
+	Payments []api.Payment     `json:"payments"`
 }
 
 // showLedger prints one person's account, or all accounts if who is empty.
 func showLedger(t *cli.Terminal, ctx context.Context, who string) error {
 	var out LedgerResult
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		out.AccountsResponse, err = cli.FetchAllPages(ctx, c, api.AccountsRoute, api.AccountRequest{Who: who})
+		out.AccountsResponse, err = cli.FetchAllPages(ctx, c, booksapi.AccountsRoute, booksapi.AccountRequest{Who: who})
 		if err != nil {
 			return err
 		}
-		lines, err := cli.FetchAllPages(ctx, c, api.BudgetsRoute, api.BudgetsRequest{Who: who})
+		lines, err := cli.FetchAllPages(ctx, c, booksapi.BudgetsRoute, booksapi.BudgetsRequest{Who: who})
 		if err != nil {
 			return err
 		}
 		out.Budgets = lines.Budgets
-		all, err := cli.FetchAllPages(ctx, c, api.PaymentsRoute, api.PaymentsRequest{Who: who})
+		all, err := cli.FetchAllPages(ctx, c, booksapi.PaymentsRoute, booksapi.PaymentsRequest{Who: who})
 		out.Payments = all.Payments
 		return err
 	})
@@ -201,7 +202,7 @@ func PrintLedger(t *cli.Terminal, out LedgerResult) {
 }
 
 // PrintBalances prints a table of balances.
-func PrintBalances(t *cli.Terminal, all []api.Balance) {
+func PrintBalances(t *cli.Terminal, all []booksapi.Balance) {
 	var rows [][]string
 	for _, b := range all {
 		who := t.AccountName(b.Who)
@@ -217,7 +218,7 @@ func PrintBalances(t *cli.Terminal, all []api.Balance) {
 }
 
 // printBudgets prints the approved expenses and how much of each has been paid.
-func printBudgets(t *cli.Terminal, all []api.Budget) {
+func printBudgets(t *cli.Terminal, all []booksapi.Budget) {
 	var rows [][]string
 	for _, b := range all {
 		part := ""

@@ -9,6 +9,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // statementText prints a statement with one movement, for a terminal or a pipe.
@@ -17,7 +18,7 @@ func statementText(m api.Movement, tty bool) string {
 	t := &cli.Terminal{
 		Out: &out, Err: &out, TTY: tty, Width: 200, Now: time.Now, Getenv: func(string) string { return "" },
 	}
-	printStatement(t, api.StatementResponse{Unit: "hour", Before: "0.00", Movements: []api.Movement{m}}, "")
+	printStatement(t, booksapi.StatementResponse{Unit: "hour", Before: "0.00", Movements: []api.Movement{m}}, "")
 	return out.String()
 }
 

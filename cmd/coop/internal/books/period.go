@@ -11,6 +11,7 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/books"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func periodCmd(t *cli.Terminal) *cobra.Command {
@@ -18,18 +19,18 @@ func periodCmd(t *cli.Terminal) *cobra.Command {
 		Use: "period", Aliases: []string{"periods"},
 		Short: "Close and audit accounting periods",
 	}
-	list := cli.ListCmd(t, api.PeriodsRoute, printPeriods, &cobra.Command{
+	list := cli.ListCmd(t, booksapi.PeriodsRoute, printPeriods, &cobra.Command{
 		Use: "list", Short: "List the periods, latest first",
 		Annotations: cli.ListOf("Periods"),
 	}, nil)
-	show := cli.QueryCmd(t, api.PeriodRoute, printPeriod, &cobra.Command{
+	show := cli.QueryCmd(t, booksapi.PeriodRoute, printPeriod, &cobra.Command{
 		Use: "show NUMBER", Short: "Show every account's figures in a period",
 	}, cli.BindID)
 	c.AddCommand(list, show, periodStartCmd(t), periodCloseCmd(t), periodSignCmd(t))
 	return c
 }
 
-func periodStatus(t *cli.Terminal, p api.Period) string {
+func periodStatus(t *cli.Terminal, p booksapi.Period) string {
 	switch {
 	case !t.ForPerson():
 		return p.Status
@@ -41,7 +42,7 @@ func periodStatus(t *cli.Terminal, p api.Period) string {
 	return t.Tr("audited")
 }
 
-func printPeriods(t *cli.Terminal, out api.PeriodsResponse) {
+func printPeriods(t *cli.Terminal, out booksapi.PeriodsResponse) {
 	if len(out.Periods) == 0 {
 		t.Note("The co-op has no periods yet. Propose them with: coop period start MONTH")
 		return
@@ -53,7 +54,7 @@ func printPeriods(t *cli.Terminal, out api.PeriodsResponse) {
 	t.PrintTable([]string{"PERIOD", "FIRST DAY", "LAST DAY", "STATUS"}, rows)
 }
 
-func printPeriod(t *cli.Terminal, p api.PeriodResponse) {
+func printPeriod(t *cli.Terminal, p booksapi.PeriodResponse) {
 	t.Note("Period %d, %s to %s: %s", p.Number, p.From, p.To, periodStatus(t, p.Period))
 	var rows [][]string
 	for _, a := range p.Accounts {
@@ -114,7 +115,7 @@ over. Closing charges the levies and cannot be undone.`,
 
 func closePeriod(t *cli.Terminal, ctx context.Context, cmd books.ClosePeriod) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		before, err := api.Call(ctx, c, api.PeriodsRoute, api.Nothing{})
+		before, err := api.Call(ctx, c, booksapi.PeriodsRoute, api.Nothing{})
 		if err != nil {
 			return err
 		}
@@ -122,11 +123,11 @@ func closePeriod(t *cli.Terminal, ctx context.Context, cmd books.ClosePeriod) er
 		if err != nil {
 			return err
 		}
-		after, err := api.Call(ctx, c, api.PeriodsRoute, api.Nothing{})
+		after, err := api.Call(ctx, c, booksapi.PeriodsRoute, api.Nothing{})
 		if err == nil && len(after.Periods) > len(before.Periods) {
 			return t.PrintSigned(m, t.Tr("period %d closed", len(before.Periods)))
 		}
-		open, err := api.Call(ctx, c, api.PeriodRoute, api.IDRequest{ID: strconv.Itoa(len(before.Periods))})
+		open, err := api.Call(ctx, c, booksapi.PeriodRoute, api.IDRequest{ID: strconv.Itoa(len(before.Periods))})
 		if err == nil && open.NeedsWitness {
 			if !t.JSON && !t.Quiet {
 				m.Warnings = nil // the confirmation says the same

@@ -11,6 +11,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/format/sheet"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addReportCommands adds the commands for reports and exports.
@@ -26,7 +27,7 @@ func financialReportCmd(t *cli.Terminal) *cobra.Command {
 	var f reportFlags
 	c := &cobra.Command{
 		Use: "report [PART]", Aliases: []string{"reports"}, Args: cli.Args(cobra.MaximumNArgs(1)),
-		ValidArgs: slices.Concat(api.ReportParts(), tradingParts, api.YearReportParts()[1:]),
+		ValidArgs: slices.Concat(booksapi.ReportParts(), tradingParts, booksapi.YearReportParts()[1:]),
 		Short:     "Show the balance sheet, income and spending, debts and circulation",
 		Long: `Shows the financial report for one currency, from confirmed payments. PART is balance,
 funds, debts or circulation. In a pipe, each row begins with its part.
@@ -53,41 +54,41 @@ then balance, income, tax (sales by tax rate) or unusual (payments worth a secon
 
 func (f reportFlags) run(t *cli.Terminal, ctx context.Context, part string) error {
 	among := func(parts []string) bool { return part == "" || slices.Contains(parts, part) }
-	switch q := (api.YearReportRequest{Year: f.year, Unit: f.unit}); {
+	switch q := (booksapi.YearReportRequest{Year: f.year, Unit: f.unit}); {
 	case slices.Contains(tradingParts, part) && f.year+f.figure+f.periods+f.workbook == "":
 		return f.showTrading(t, ctx, part)
-	case f.year == "" && f.figure == "" && among(api.ReportParts()):
+	case f.year == "" && f.figure == "" && among(booksapi.ReportParts()):
 		return f.showPeriods(t, ctx, part)
 	case f.from != "" || f.until != "" || slices.Contains(tradingParts, part):
-		parts := strings.Join(append(api.ReportParts(), tradingParts...), "|")
+		parts := strings.Join(append(booksapi.ReportParts(), tradingParts...), "|")
 		return cli.UsageError("usage: %s", "coop report [--from DAY] [--until DAY] ["+parts+"]")
-	case f.periods != "" || !among(api.YearReportParts()):
-		return cli.UsageError("usage: %s", "coop report [--period N] ["+strings.Join(api.ReportParts(), "|")+
-			"], coop report --year YYYY ["+strings.Join(api.YearReportParts(), "|")+"]")
+	case f.periods != "" || !among(booksapi.YearReportParts()):
+		return cli.UsageError("usage: %s", "coop report [--period N] ["+strings.Join(booksapi.ReportParts(), "|")+
+			"], coop report --year YYYY ["+strings.Join(booksapi.YearReportParts(), "|")+"]")
 	case f.figure != "" && (part != "" || f.workbook != ""):
 		return cli.UsageError("usage: %s", "coop report [--year YYYY] --figure NAME")
 	case f.figure != "":
-		return showReportEntries(t, ctx, api.ReportEntriesRequest{YearReportRequest: q, Figure: f.figure})
+		return showReportEntries(t, ctx, booksapi.ReportEntriesRequest{YearReportRequest: q, Figure: f.figure})
 	case f.workbook != "":
-		file := api.AccountsFileRequest{Format: "xlsx", Year: f.year, Unit: f.unit}
-		return exportDownload(t, ctx, api.AccountsFileRoute, file, f.workbook)
+		file := booksapi.AccountsFileRequest{Format: "xlsx", Year: f.year, Unit: f.unit}
+		return exportDownload(t, ctx, booksapi.AccountsFileRoute, file, f.workbook)
 	default:
 		return showYearReport(t, ctx, q, part)
 	}
 }
 
 func (f reportFlags) showPeriods(t *cli.Terminal, ctx context.Context, part string) error {
-	q := api.ReportRequest{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
+	q := booksapi.ReportRequest{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
 	var isRange bool
 	if q.From, q.To, isRange = strings.Cut(f.periods, "-"); !isRange {
 		q.To = q.From
 	}
 	if f.workbook == "" {
-		return cli.CallAndPrint(t, ctx, api.ReportRoute, q, func(r api.ReportResponse) {
+		return cli.CallAndPrint(t, ctx, booksapi.ReportRoute, q, func(r booksapi.ReportResponse) {
 			printFinancialReport(t, r, part)
 		})
 	}
-	file, err := cli.CallRoute(t, ctx, api.ReportFileRoute, q)
+	file, err := cli.CallRoute(t, ctx, booksapi.ReportFileRoute, q)
 	if err != nil {
 		return err
 	}
@@ -98,8 +99,8 @@ func (f reportFlags) showPeriods(t *cli.Terminal, ctx context.Context, part stri
 var tradingParts = []string{"traded", "idle"}
 
 func (f reportFlags) showTrading(t *cli.Terminal, ctx context.Context, part string) error {
-	q := api.TradingRequest{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
-	return cli.CallAndPrint(t, ctx, api.TradingRoute, q, func(r api.TradingResponse) {
+	q := booksapi.TradingRequest{Unit: f.unit, FirstDay: f.from, LastDay: f.until}
+	return cli.CallAndPrint(t, ctx, booksapi.TradingRoute, q, func(r booksapi.TradingResponse) {
 		t.Note("%s", r.Title(t.Language()))
 		tab, idle := r.Tables(t.Language())
 		if part == "idle" {
@@ -131,10 +132,10 @@ func printReportTable(t *cli.Terminal, part string, tab sheet.Tab) {
 }
 
 // printFinancialReport prints one part of a report, or all of them.
-func printFinancialReport(t *cli.Terminal, r api.ReportResponse, only string) {
+func printFinancialReport(t *cli.Terminal, r booksapi.ReportResponse, only string) {
 	t.Note("%s", r.Title(t.Language()))
 	for i, tab := range r.Tables(t.Language()) {
-		if part := api.ReportParts()[i]; only == "" || only == part {
+		if part := booksapi.ReportParts()[i]; only == "" || only == part {
 			printReportTable(t, part, tab)
 			for i := 0; part == "debts" && i < len(r.AfterDues.Lines); i++ {
 				l := r.AfterDues.Lines[i]
@@ -169,7 +170,7 @@ func cellTexts(t *cli.Terminal, cells []sheet.Cell) (texts []string) {
 }
 
 func exportJournalCmd(t *cli.Terminal) *cobra.Command {
-	var q api.LedgerFileRequest
+	var q booksapi.LedgerFileRequest
 	c := &cobra.Command{
 		Use: "journal FILE", Short: "Export the whole ledger for hledger or beancount",
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -183,7 +184,7 @@ It goes by the day of posting. For the annual accounts, use "coop export account
 			if q.Format == "" && strings.HasSuffix(a[0], ".beancount") {
 				q.Format = "beancount"
 			}
-			return exportDownload(t, c.Context(), api.LedgerFileRoute, q, a[0])
+			return exportDownload(t, c.Context(), booksapi.LedgerFileRoute, q, a[0])
 		},
 	}
 	c.Flags().StringVar(&q.Format, "format", "",
@@ -196,8 +197,8 @@ func exportValueFlowsCmd(t *cli.Terminal) *cobra.Command {
 		Use: "valueflows FILE", Short: "Export listings, deals and payments as ValueFlows JSON-LD",
 		Args: cli.Args(cobra.ExactArgs(1)), Long: cli.NewFileHelp + "\n\n" + cli.PrivateFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportDownload(t, c.Context(), api.LedgerFileRoute,
-				api.LedgerFileRequest{Format: "valueflows"}, a[0])
+			return exportDownload(t, c.Context(), booksapi.LedgerFileRoute,
+				booksapi.LedgerFileRequest{Format: "valueflows"}, a[0])
 		},
 	}
 }

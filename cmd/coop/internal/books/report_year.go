@@ -10,22 +10,22 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
-// showYearReport prints one of the [api.YearReportParts], or else the balance sheet and the income statement.
-func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportRequest, part string) error {
+// showYearReport prints one of the [booksapi.YearReportParts], or else the balance sheet and the income statement.
+func showYearReport(t *cli.Terminal, ctx context.Context, q booksapi.YearReportRequest, part string) error {
 	switch part {
 	case "tax":
-		return cli.CallAndPrint(t, ctx, api.TaxSalesRoute, q, func(r api.TaxSalesResponse) {
+		return cli.CallAndPrint(t, ctx, booksapi.TaxSalesRoute, q, func(r booksapi.TaxSalesResponse) {
 			printReportScope(t, r.ReportScope)
 			printReportTable(t, part, r.Table(t.Language()))
 			t.Note("By accounting day: work counts when it was done, even if it was billed later.")
 			t.Note("This is not a tax return. For its figures, run coop tax report.")
 		})
 	case "unusual":
-		return cli.PrintAllPages(t, ctx, api.UnusualRoute, api.UnusualRequest{YearReportRequest: q},
-			func(r api.UnusualResponse) {
+		return cli.PrintAllPages(t, ctx, booksapi.UnusualRoute, booksapi.UnusualRequest{YearReportRequest: q},
+			func(r booksapi.UnusualResponse) {
 				printReportScope(t, r.ReportScope)
 				printReportTable(t, part, r.Table(t.Language()))
 				if len(r.Entries) == 0 {
@@ -33,18 +33,18 @@ func showYearReport(t *cli.Terminal, ctx context.Context, q api.YearReportReques
 				}
 			})
 	}
-	return cli.CallAndPrint(t, ctx, api.YearReportRoute, q, func(r api.YearReportResponse) {
+	return cli.CallAndPrint(t, ctx, booksapi.YearReportRoute, q, func(r booksapi.YearReportResponse) {
 		printReportScope(t, r.ReportScope)
 		for i, tab := range r.Tables(t.Language()) {
-			if name := api.YearReportParts()[i]; part == "" || part == name {
+			if name := booksapi.YearReportParts()[i]; part == "" || part == name {
 				printReportTable(t, name, tab)
 			}
 		}
 	})
 }
 
-func showReportEntries(t *cli.Terminal, ctx context.Context, q api.ReportEntriesRequest) error {
-	return cli.PrintAllPages(t, ctx, api.ReportEntriesRoute, q, func(r api.ReportEntriesResponse) {
+func showReportEntries(t *cli.Terminal, ctx context.Context, q booksapi.ReportEntriesRequest) error {
+	return cli.PrintAllPages(t, ctx, booksapi.ReportEntriesRoute, q, func(r booksapi.ReportEntriesResponse) {
 		printReportScope(t, r.ReportScope)
 		printReportTable(t, "entries", r.Table(t.Language()))
 		for _, e := range r.Entries {
@@ -57,14 +57,14 @@ func showReportEntries(t *cli.Terminal, ctx context.Context, q api.ReportEntries
 	})
 }
 
-func printReportScope(t *cli.Terminal, scope api.ReportScope) {
+func printReportScope(t *cli.Terminal, scope booksapi.ReportScope) {
 	for _, note := range scope.Notes(t.Language()) {
 		t.Note("%s", note)
 	}
 }
 
 func exportAccountsCmd(t *cli.Terminal) *cobra.Command {
-	var q api.AccountsFileRequest
+	var q booksapi.AccountsFileRequest
 	c := &cobra.Command{
 		Use: "accounts FILE", Short: "Export the co-op's books for an accountant or auditor",
 		Args: cli.Args(cobra.ExactArgs(1)),
@@ -79,7 +79,7 @@ year's reports, entries and receipts.
 			if q.Format == "" && slices.Contains([]string{"csv", "xlsx", "zip"}, extension) {
 				q.Format = extension
 			}
-			return exportDownload(t, c.Context(), api.AccountsFileRoute, q, a[0])
+			return exportDownload(t, c.Context(), booksapi.AccountsFileRoute, q, a[0])
 		},
 	}
 	c.Flags().StringVar(&q.Format, "format", "", "hledger, csv, xlsx or zip (default: by FILE's ending, else hledger)")

@@ -9,6 +9,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/books"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func shareCmd(t *cli.Terminal) *cobra.Command {
@@ -17,11 +18,11 @@ func shareCmd(t *cli.Terminal) *cobra.Command {
 		Short: "Buy, transfer and return member shares",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.SharesRoute, printShareRegister, &cobra.Command{
+		cli.ListCmd(t, booksapi.SharesRoute, printShareRegister, &cobra.Command{
 			Use: "list", Aliases: []string{"register"}, Short: "Show the share register",
 			Annotations: cli.ListOf("Classes.Register"),
 		}, nil),
-		cli.QueryCmd(t, api.SharesRoute, printShareMovements, &cobra.Command{
+		cli.QueryCmd(t, booksapi.SharesRoute, printShareMovements, &cobra.Command{
 			Use: "show [WHO]", Short: "Show how someone's shares have changed",
 		}, cli.BindWho),
 		shareBuyCmd(t), shareTransferCmd(t), shareReturnCmd(t),
@@ -29,7 +30,7 @@ func shareCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printShareRegister(t *cli.Terminal, out api.SharesResponse) {
+func printShareRegister(t *cli.Terminal, out booksapi.SharesResponse) {
 	if len(out.Classes) == 0 {
 		t.Note("The co-op has no member shares.")
 		return
@@ -48,13 +49,13 @@ func printShareRegister(t *cli.Terminal, out api.SharesResponse) {
 	noteWaitingShares(t, out)
 }
 
-func noteWaitingShares(t *cli.Terminal, out api.SharesResponse) {
+func noteWaitingShares(t *cli.Terminal, out booksapi.SharesResponse) {
 	for _, i := range out.Waiting {
 		t.Note("! a second officer must record the same: %s", cli.Line(i.What.Text))
 	}
 }
 
-func printShareMovements(t *cli.Terminal, out api.SharesResponse) {
+func printShareMovements(t *cli.Terminal, out booksapi.SharesResponse) {
 	var rows [][]string
 	for _, c := range out.Classes {
 		for _, m := range c.Movements {
@@ -72,7 +73,7 @@ func printShareMovements(t *cli.Terminal, out api.SharesResponse) {
 	}
 }
 
-func describeShareMovement(t *cli.Terminal, m api.ShareMovement) string {
+func describeShareMovement(t *cli.Terminal, m booksapi.ShareMovement) string {
 	switch {
 	case m.Other != nil:
 		return m.Other.Name
@@ -138,7 +139,7 @@ func signForHolder(t *cli.Terminal, ctx context.Context, cmd command.Command) er
 	if err := t.Sign(ctx, cmd, "recorded for the shareholder"); err != nil {
 		return err
 	}
-	out, err := cli.CallRoute(t, ctx, api.SharesRoute, api.WhoRequest{})
+	out, err := cli.CallRoute(t, ctx, booksapi.SharesRoute, api.WhoRequest{})
 	noteWaitingShares(t, out)
 	return err
 }

@@ -7,13 +7,13 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/payments"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func slipCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "slip", Aliases: []string{"slips"}, Short: "Enter and accept payments from paper slips"}
 	c.AddCommand(slipAddCmd(t), slipImportCmd(t), slipAcceptCmd(t),
-		cli.QueryCmd(t, api.WaitingSlipsRoute, printWaitingSlips, &cobra.Command{
+		cli.QueryCmd(t, booksapi.WaitingSlipsRoute, printWaitingSlips, &cobra.Command{
 			Use: "list", Short: "List the payments that you can accept, also for people whom you help",
 			Annotations: cli.ListOf("Payments"),
 		}, nil))
@@ -36,7 +36,7 @@ func (f *slipFlags) add(c *cobra.Command) {
 
 func (f *slipFlags) run(t *cli.Terminal, c *cobra.Command) error {
 	if f.dryRun {
-		return tryBatch(t, c, api.SlipsPreviewRoute, f.EnterSlips, printSlips)
+		return tryBatch(t, c, booksapi.SlipsPreviewRoute, f.EnterSlips, printSlips)
 	}
 	m, err := t.Do(c.Context(), f.EnterSlips)
 	if err != nil {
@@ -106,7 +106,7 @@ func slipAcceptCmd(t *cli.Terminal) *cobra.Command {
 	}
 }
 
-func printWaitingSlips(t *cli.Terminal, out api.PaymentsResponse) {
+func printWaitingSlips(t *cli.Terminal, out booksapi.PaymentsResponse) {
 	if len(out.Payments) == 0 {
 		t.Note("No payments are waiting for you.")
 		return
@@ -119,7 +119,7 @@ func printWaitingSlips(t *cli.Terminal, out api.PaymentsResponse) {
 	}
 }
 
-func printSlips(t *cli.Terminal, out api.SlipsResponse) {
+func printSlips(t *cli.Terminal, out booksapi.SlipsResponse) {
 	var rows [][]string
 	for _, s := range out.Slips {
 		rows = append(rows, []string{

@@ -11,7 +11,7 @@ import (
 	"coop/node/service/banking"
 	"coop/node/service/billing"
 	"coop/node/service/tax"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // taxCmd returns the commands for VAT and sales tax.
@@ -26,7 +26,7 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 			in.StringVar(&cmd.From, "from", "", "the first day whose work is taxed")
 			in.StringVar(&cmd.Name, "name", "", "what invoices call the tax (default: VAT)")
 		}, t.Tr("saved for future invoices")),
-		cli.QueryCmd(t, api.TaxReportRoute, printTaxReport, &cobra.Command{
+		cli.QueryCmd(t, booksapi.TaxReportRoute, printTaxReport, &cobra.Command{
 			Use: "report", Short: "Show the tax on sales and purchases by rate",
 		}, bindTaxReport),
 		exportTaxCmd(t),
@@ -56,7 +56,7 @@ func taxCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func bindTaxReport(q *api.TaxReportRequest, in *cli.Inputs) {
+func bindTaxReport(q *booksapi.TaxReportRequest, in *cli.Inputs) {
 	in.StringVar(&q.From, "from", "", "the report's first day")
 	in.StringVar(&q.Until, "until", "", "the report's last day")
 	in.StringVar(&q.Basis, "basis", "invoice", "the day on which an invoice counts: invoice or payment")
@@ -68,11 +68,11 @@ func exportTaxCmd(t *cli.Terminal) *cobra.Command {
 	var path string
 	return cli.Declare(t, &cobra.Command{
 		Use: "export FILE", Short: "Save the tax report and its invoices as an Excel file", Long: cli.NewFileHelp,
-	}, func(q *api.TaxReportRequest, in *cli.Inputs) {
+	}, func(q *booksapi.TaxReportRequest, in *cli.Inputs) {
 		in.Required(&path)
 		bindTaxReport(q, in)
-	}, func(ctx context.Context, q api.TaxReportRequest) error {
-		file, err := cli.CallRoute(t, ctx, api.TaxFileRoute, q)
+	}, func(ctx context.Context, q booksapi.TaxReportRequest) error {
+		file, err := cli.CallRoute(t, ctx, booksapi.TaxFileRoute, q)
 		if err != nil {
 			return err
 		}
@@ -80,7 +80,7 @@ func exportTaxCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printTaxReport(t *cli.Terminal, r api.TaxReportResponse) {
+func printTaxReport(t *cli.Terminal, r booksapi.TaxReportResponse) {
 	if r.Basis == "payment" {
 		t.Note("Invoices count on the day of their payment.")
 	} else {
@@ -120,7 +120,7 @@ func printTaxReport(t *cli.Terminal, r api.TaxReportResponse) {
 }
 
 // printTaxReturns prints a report's corrections, or the returns that were filed for its days.
-func printTaxReturns(t *cli.Terminal, r api.TaxReportResponse) {
+func printTaxReturns(t *cli.Terminal, r booksapi.TaxReportResponse) {
 	for _, c := range r.Corrections {
 		printTexts(t, t.Tr("Correction for %s: %s", c.From+" – "+c.Until, t.Sum(c.Due, r.Unit)))
 		if len(c.Sales) > 0 {

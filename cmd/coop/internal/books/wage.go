@@ -8,16 +8,16 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/payroll"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func wageCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "wage", Aliases: []string{"wages"}, Short: "Set rates of pay and book each month's pay"}
 	c.AddCommand(wageRateCmd(t), wageShowCmd(t), wageEnterCmd(t), wageAdvanceCmd(t),
-		cli.QueryCmd(t, api.WagesRoute, printPayMonths, &cobra.Command{
+		cli.QueryCmd(t, booksapi.WagesRoute, printPayMonths, &cobra.Command{
 			Use: "list", Short: "List the months' pay lists", Annotations: cli.ListOf("Months"),
 		}, nil),
-		cli.QueryCmd(t, api.WagesRoute, printPayRates, &cobra.Command{
+		cli.QueryCmd(t, booksapi.WagesRoute, printPayRates, &cobra.Command{
 			Use: "rates", Short: "List the rates of pay", Annotations: cli.ListOf("Rates"),
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "sign MONTH [VERSION]", Short: "Give the second signature for a pay list"},
@@ -63,7 +63,7 @@ func wageShowCmd(t *cli.Terminal) *cobra.Command {
 		Use: "show MONTH", Short: "Show a month's pay list, or its draft", Args: cli.Args(cobra.ExactArgs(1)),
 		Example: "coop wage show 2027-01 --csv > payroll.csv",
 		RunE: func(c *cobra.Command, a []string) error {
-			out, err := cli.CallRoute(t, c.Context(), api.PayListRoute, api.PayListRequest{Month: a[0]})
+			out, err := cli.CallRoute(t, c.Context(), booksapi.PayListRoute, booksapi.PayListRequest{Month: a[0]})
 			if err != nil {
 				return err
 			}
@@ -114,7 +114,7 @@ func wageAdvanceCmd(t *cli.Terminal) *cobra.Command {
 	}, "saved for a second person to sign")
 }
 
-func payStatus(t *cli.Terminal, m api.PayMonth) string {
+func payStatus(t *cli.Terminal, m booksapi.PayMonth) string {
 	switch {
 	case !t.ForPerson():
 		return m.Status
@@ -126,7 +126,7 @@ func payStatus(t *cli.Terminal, m api.PayMonth) string {
 	return t.WithPending(t.Tr("booked"), m.Committed)
 }
 
-func printPayMonths(t *cli.Terminal, out api.WagesResponse) {
+func printPayMonths(t *cli.Terminal, out booksapi.WagesResponse) {
 	var rows [][]string
 	for _, m := range out.Months {
 		rows = append(rows, []string{m.Month, t.Number(m.Cost), t.Unit(m.Unit), payStatus(t, m)})
@@ -141,7 +141,7 @@ func printPayMonths(t *cli.Terminal, out api.WagesResponse) {
 	}
 }
 
-func printPayRates(t *cli.Terminal, out api.WagesResponse) {
+func printPayRates(t *cli.Terminal, out booksapi.WagesResponse) {
 	var rows [][]string
 	for _, r := range out.Rates {
 		rows = append(rows, []string{r.From, r.Amount, r.Unit, r.Per, cli.Line(r.What.Text)})
@@ -153,7 +153,7 @@ func printPayRates(t *cli.Terminal, out api.WagesResponse) {
 	t.PrintTable([]string{"DATE", cli.PipeOnly, cli.PipeOnly, cli.PipeOnly, "WHAT"}, rows)
 }
 
-func printPayList(t *cli.Terminal, l api.PayListResponse) {
+func printPayList(t *cli.Terminal, l booksapi.PayListResponse) {
 	var rows [][]string
 	for _, s := range l.Slips {
 		rows = append(rows, []string{cli.Line(s.Who.Name), s.Hours, t.Number(s.Gross), t.Number(s.Net),

@@ -10,7 +10,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/decide"
 	"coop/node/service/years"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // addYearCommands adds the commands for financial years.
@@ -21,12 +21,12 @@ func addYearCommands(t *cli.Terminal, root *cobra.Command) {
 later entry cancels their signatures. The year is final once the members adopt its accounts.`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.YearsRoute, printYears, &cobra.Command{
+		cli.ListCmd(t, booksapi.YearsRoute, printYears, &cobra.Command{
 			Use: "list", Short: "List the financial years, latest first",
 		}, nil),
-		cli.QueryCmd(t, api.YearRoute, printYear, &cobra.Command{
+		cli.QueryCmd(t, booksapi.YearRoute, printYear, &cobra.Command{
 			Use: "show [YEAR]", Short: "Show what is still to do for a year, and who has signed it",
-		}, func(q *api.YearRequest, in *cli.Inputs) { in.Optional(&q.Year) }),
+		}, func(q *booksapi.YearRequest, in *cli.Inputs) { in.Optional(&q.Year) }),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "sign YEAR", Short: "Approve a year's accounts, as an auditor",
 			Example: `coop year sign 2026 --note "compared with the bank statements"`,
@@ -47,7 +47,8 @@ later entry cancels their signatures. The year is final once the members adopt i
 			Use: "adopt YEAR", Short: "Propose to adopt a year's audited accounts", Args: cli.Args(cobra.ExactArgs(1)),
 			RunE: func(c *cobra.Command, a []string) error {
 				name := a[0] // if it is wrong, the proposal says so
-				if y, err := cli.CallRoute(t, c.Context(), api.YearRoute, api.YearRequest{Year: name}); err == nil {
+				y, err := cli.CallRoute(t, c.Context(), booksapi.YearRoute, booksapi.YearRequest{Year: name})
+				if err == nil {
 					name = y.Name
 				}
 				return t.Sign(c.Context(), decide.OpenProposal{
@@ -60,7 +61,7 @@ later entry cancels their signatures. The year is final once the members adopt i
 	root.AddCommand(c)
 }
 
-func yearStatus(t *cli.Terminal, y api.FinancialYear) string {
+func yearStatus(t *cli.Terminal, y booksapi.FinancialYear) string {
 	switch status := year.Status(y.Status); {
 	case !t.ForPerson():
 		return y.Status
@@ -74,7 +75,7 @@ func yearStatus(t *cli.Terminal, y api.FinancialYear) string {
 	return t.Tr("in progress")
 }
 
-func printYears(t *cli.Terminal, out api.YearsResponse) {
+func printYears(t *cli.Terminal, out booksapi.YearsResponse) {
 	var rows [][]string
 	for _, y := range out.Years {
 		rows = append(rows, []string{y.Name, y.First, y.Last, yearStatus(t, y)})
@@ -82,7 +83,7 @@ func printYears(t *cli.Terminal, out api.YearsResponse) {
 	t.PrintTable([]string{"YEAR", "FIRST DAY", "LAST DAY", "STATUS"}, rows)
 }
 
-func printYear(t *cli.Terminal, y api.YearResponse) {
+func printYear(t *cli.Terminal, y booksapi.YearResponse) {
 	t.Note("Financial year %s, %s to %s: %s", y.Name, y.First, y.Last, yearStatus(t, y.FinancialYear))
 	for _, g := range y.Missing {
 		t.Note("still to do: %s", cli.Line(g.What.Text))

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/years"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 func yearOpeningCmd(t *cli.Terminal) *cobra.Command {
@@ -51,7 +52,7 @@ left. A later sheet replaces the lines that it has.`,
 
 func previewOpening(
 	t *cli.Terminal, ctx context.Context, q years.ProposeOpening, file string, choices []string,
-) (out api.OpeningSheetResponse, err error) {
+) (out booksapi.OpeningSheetResponse, err error) {
 	if q.Table, err = t.ReadTable(file); err != nil {
 		return out, err
 	}
@@ -66,7 +67,7 @@ func previewOpening(
 		}
 		q.Assign[name] = means
 	}
-	out, err = cli.CallRoute(t, ctx, api.OpeningSheetRoute, q)
+	out, err = cli.CallRoute(t, ctx, booksapi.OpeningSheetRoute, q)
 	if err != nil && api.AsError(err).Code == "opening/no-line" {
 		err = cli.UsageError("--assign: the table has no line named %q", api.AsError(err).Args[0])
 	}
@@ -74,7 +75,7 @@ func previewOpening(
 }
 
 // proposeOpening signs a preview whose warnings were printed, and prints each proposal that it opens.
-func proposeOpening(t *cli.Terminal, ctx context.Context, preview api.OpeningSheetResponse, canAsk bool) error {
+func proposeOpening(t *cli.Terminal, ctx context.Context, preview booksapi.OpeningSheetResponse, canAsk bool) error {
 	countsTwice := func(w *api.Localized) bool { return w.Code == "movein/counts-twice" }
 	if canAsk && slices.ContainsFunc(preview.Warnings, countsTwice) {
 		if err := t.Confirm(cli.Msg("Propose this sheet anyway?"), "", false); err != nil {

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/keys"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // passphraseFromFile returns the passphrase in COOP_PASSPHRASE_FILE. It fails with
@@ -69,7 +70,7 @@ func (t *Terminal) UnlockUnattended(try func(passphrase string) error) error {
 // Unlock gives the passphrase to a node.
 func (t *Terminal) Unlock(ctx context.Context, c *api.Client, fromPipe bool) error {
 	return t.withPassphrase(fromPipe, func(passphrase string) error {
-		_, err := api.Call(ctx, c, api.UnlockRoute, api.UnlockRequest{Passphrase: passphrase})
+		_, err := api.Call(ctx, c, computerapi.UnlockRoute, computerapi.UnlockRequest{Passphrase: passphrase})
 		return err
 	})
 }

@@ -18,6 +18,7 @@ import (
 	"coop/node/crosscheck"
 	"coop/node/files"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/automerge"
 	"coop/ui/automerge/engine"
 )
@@ -117,7 +118,7 @@ func stopAutomerge(t *cli.Terminal, ctx context.Context) error {
 func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error {
 	route := automerge.ExportR
 	if id == "ledger" {
-		route = api.DocumentRoute
+		route = allapi.DocumentRoute
 	}
 	d, err := cli.CallRoute(t, ctx, route, api.IDRequest{ID: id})
 	if err != nil {

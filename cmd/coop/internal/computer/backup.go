@@ -14,6 +14,9 @@ import (
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 )
 
 func backupCmd(t *cli.Terminal) *cobra.Command {
@@ -35,14 +38,15 @@ func createBackup(t *cli.Terminal, ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	return cli.CallAndPrint(t, ctx, api.BackupRoute, api.BackupRequest{File: path}, func(out api.BackupResponse) {
-		t.Note("✓ backup saved to %s: %s", file, describeBackup(t, out))
-		t.Note("  you need your recovery phrase to restore it")
-	})
+	return cli.CallAndPrint(t, ctx, computerapi.BackupRoute, computerapi.BackupRequest{File: path},
+		func(out computerapi.BackupResponse) {
+			t.Note("✓ backup saved to %s: %s", file, describeBackup(t, out))
+			t.Note("  you need your recovery phrase to restore it")
+		})
 }
 
 // describeBackup counts the records and photos in a backup.
-func describeBackup(t *cli.Terminal, b api.BackupResponse) string {
+func describeBackup(t *cli.Terminal, b computerapi.BackupResponse) string {
 	return t.CountRecords(b.Records) + ", " + t.CountPhotos(b.Photos)
 }
 
@@ -66,7 +70,7 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 				if err != nil {
 					return err
 				}
-				out := api.BackupOf(held)
+				out := computerapi.BackupOf(held)
 				return t.PrintResult(out, func() { printBackup(t, out) })
 			})
 		},
@@ -89,7 +93,7 @@ func openBackup(t *cli.Terminal, path string, read func(*os.File) error) error {
 // which it reports in here, and prompts only if there is none.
 func backupPhrase(t *cli.Terminal, ctx context.Context, file string) (phrase keys.Phrase, here bool, err error) {
 	if file == "" {
-		if out, err := cli.CallRoute(t, ctx, api.WordsRoute, api.Nothing{}); err == nil {
+		if out, err := cli.CallRoute(t, ctx, computerapi.WordsRoute, api.Nothing{}); err == nil {
 			phrase, err = keys.ParsePhrase(out.Words)
 			return phrase, true, err
 		} else if api.AsError(err).Code == keys.Locked {
@@ -106,7 +110,7 @@ func backupPhrase(t *cli.Terminal, ctx context.Context, file string) (phrase key
 }
 
 // printBackup prints a backup's owner, date and contents.
-func printBackup(t *cli.Terminal, b api.BackupResponse) {
+func printBackup(t *cli.Terminal, b computerapi.BackupResponse) {
 	fmt.Fprintln(t.Out, cli.Line(b.Name))
 	t.PrintFields("owner", b.Person, "created", t.When(b.Time), "device", b.Computer, "contents", describeBackup(t, b),
 		"co-op", b.ID.String())
@@ -137,11 +141,11 @@ func restoreBackup(t *cli.Terminal, ctx context.Context, f *os.File, words, devi
 		return err
 	}
 	// Opening the node makes it write the record that adds this device.
-	people, err := cli.CallRoute(t, ctx, api.MembersRoute, api.MembersRequest{})
+	people, err := cli.CallRoute(t, ctx, peopleapi.MembersRoute, peopleapi.MembersRequest{})
 	if err != nil {
 		return err
 	}
-	status, err := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
+	status, err := cli.CallRoute(t, ctx, allapi.StatusRoute, allapi.StatusRequest{})
 	if err != nil {
 		return err
 	}
@@ -149,7 +153,7 @@ func restoreBackup(t *cli.Terminal, ctx context.Context, f *os.File, words, devi
 	if err != nil {
 		return err
 	}
-	out := api.BackupOf(held)
+	out := computerapi.BackupOf(held)
 	return t.PrintResult(out, func() {
 		t.Note("✓ restored %s (backed up %s): %s", out.Name, t.When(out.Time), describeBackup(t, out))
 		t.Note("  next: %s", "coop up")

@@ -14,6 +14,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/internal/sharedfolder"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/words"
 )
 
@@ -25,13 +26,13 @@ func bundleCmd(t *cli.Terminal) *cobra.Command {
 
 func bundleHaveCmd(t *cli.Terminal) *cobra.Command {
 	var photos bool
-	printNote := func(t *cli.Terminal, out api.HaveResponse) {
+	printNote := func(t *cli.Terminal, out computerapi.HaveResponse) {
 		if photos {
 			out.Note = cmp.Or(out.PhotoNote, out.Note)
 		}
 		fmt.Fprintln(t.Out, out.Note)
 	}
-	return cli.QueryCmd(t, api.HaveRoute, printNote, &cobra.Command{
+	return cli.QueryCmd(t, computerapi.HaveRoute, printNote, &cobra.Command{
 		Use: "have", Short: "Print a sync note that describes what this computer has",
 		Long: `Prints a one-line sync note. Send it to another member by any means. They can then create
 a sync file with only the changes you are missing: coop bundle write FILE --have NOTE`,
@@ -80,7 +81,7 @@ func readPassphrase(t *cli.Terminal, asked bool) (string, error) {
 }
 
 func bundleWriteCmd(t *cli.Terminal) *cobra.Command {
-	var q api.BundleRequest
+	var q computerapi.BundleRequest
 	var passphrase bool
 	c := &cobra.Command{
 		Use: "write FILE", Short: "Create a sync file", Aliases: []string{"export"}, Args: cli.Args(cobra.ExactArgs(1)),
@@ -107,12 +108,12 @@ passphrase. It contains every record unless you use --for, --have or --from.
 	return c
 }
 
-func writeBundle(t *cli.Terminal, ctx context.Context, q api.BundleRequest, path string) error {
+func writeBundle(t *cli.Terminal, ctx context.Context, q computerapi.BundleRequest, path string) error {
 	var records int
 	p := t.NewProgress(0)
 	write := func(to io.Writer) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-			records, err = api.Fetch(ctx, c, api.BundleRoute, q, io.MultiWriter(to, p))
+			records, err = api.Fetch(ctx, c, computerapi.BundleRoute, q, io.MultiWriter(to, p))
 			return err
 		})
 	}
@@ -143,7 +144,7 @@ func bundleReadCmd(t *cli.Terminal) *cobra.Command {
 		Long: `Imports sync files in any order. Importing a file twice is harmless. If a file is
 damaged, the part before the damage is imported, and an intact copy adds the rest.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			q := api.ReadBundleRequest{Look: look}
+			q := computerapi.ReadBundleRequest{Look: look}
 			var err error
 			if q.Passphrase, err = readPassphrase(t, passphrase); err != nil {
 				return err
@@ -161,11 +162,13 @@ damaged, the part before the damage is imported, and an intact copy adds the res
 // importedBundle is the result of importing one sync file.
 type importedBundle struct {
 	File string `json:"file"`
-	api.ReadBundleResponse
+	computerapi.ReadBundleResponse
 	Error *api.Error `json:"error,omitempty"` // set if nothing could be imported
 }
 
-func readBundles(t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleRequest, paths []string) error {
+func readBundles(
+	t *cli.Terminal, ctx context.Context, c *api.Client, q computerapi.ReadBundleRequest, paths []string,
+) error {
 	all := importBundles(t, ctx, c, q, paths)
 	var first *api.Error // the error to return; later ones are printed as warnings
 	err := t.PrintResult(map[string][]importedBundle{"bundles": all}, func() {
@@ -202,7 +205,7 @@ func (f importedBundle) failure() *api.Error {
 // importBundles imports sync files in any order. It retries a file with missing dependencies until no retry adds a
 // record. It also retries one with a pending join request, which a later file may have approved.
 func importBundles(
-	t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleRequest, paths []string,
+	t *cli.Terminal, ctx context.Context, c *api.Client, q computerapi.ReadBundleRequest, paths []string,
 ) []importedBundle {
 	all := make([]importedBundle, len(paths))
 	for i, path := range paths {
@@ -233,7 +236,7 @@ func isRegularFile(path string) bool {
 }
 
 func importBundle(
-	t *cli.Terminal, ctx context.Context, c *api.Client, q api.ReadBundleRequest, path string,
+	t *cli.Terminal, ctx context.Context, c *api.Client, q computerapi.ReadBundleRequest, path string,
 ) (out importedBundle) {
 	out.File = path
 	f, err := os.Open(path)
@@ -246,7 +249,7 @@ func importBundle(
 	if info, err := f.Stat(); err == nil {
 		size = info.Size()
 	}
-	out.ReadBundleResponse, err = api.Send(ctx, c, api.ReadBundleRoute, q, io.TeeReader(f, t.NewProgress(size)))
+	out.ReadBundleResponse, err = api.Send(ctx, c, computerapi.ReadBundleRoute, q, io.TeeReader(f, t.NewProgress(size)))
 	if err != nil {
 		out.Error = t.Localize(err)
 	}

@@ -12,6 +12,8 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/peers"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 )
 
 // syncedFolder is the JSON response of "bundle sync".
@@ -22,34 +24,34 @@ type syncedFolder struct {
 
 // syncFolder syncs once through a folder of the form that package sharedfolder describes.
 func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string, photos bool) error {
-	before, err := api.Call(ctx, c, api.HaveRoute, api.Nothing{})
+	before, err := api.Call(ctx, c, computerapi.HaveRoute, api.Nothing{})
 	if err != nil {
 		return err
 	}
-	own := filepath.Join(dir, api.BundleName(before.Coop, before.Device))
+	own := filepath.Join(dir, computerapi.BundleName(before.Coop, before.Device))
 	others, err := sharedfolder.List(own, before.Coop)
 	if err != nil {
 		return cli.WithHint(cli.UsageError("%v", err),
 			"check that the drive is plugged in and the folder name is correct")
 	}
-	out := syncedFolder{Read: importBundles(t, ctx, c, api.ReadBundleRequest{}, others)}
-	now, err := api.Call(ctx, c, api.HaveRoute, api.Nothing{}) // the import may have added devices
+	out := syncedFolder{Read: importBundles(t, ctx, c, computerapi.ReadBundleRequest{}, others)}
+	now, err := api.Call(ctx, c, computerapi.HaveRoute, api.Nothing{}) // the import may have added devices
 	if err != nil {
 		return err
 	}
-	q := api.BundleRequest{Photos: photos, AskForPhotos: true}
+	q := computerapi.BundleRequest{Photos: photos, AskForPhotos: true}
 	readers := slices.Clone(now.Recovering)
 	for _, s := range now.Others {
 		readers = append(readers, s.Key)
 	}
 	for _, f := range out.Read {
-		wrote := func(key record.Key) bool { return api.BundleName(now.Coop, key) == filepath.Base(f.File) }
+		wrote := func(key record.Key) bool { return computerapi.BundleName(now.Coop, key) == filepath.Base(f.File) }
 		if slices.ContainsFunc(readers, wrote) {
 			q.Have = append(q.Have, f.Holds) // empty for an unreadable file, so its device gets everything
 		}
 	}
 	for _, far := range now.Distant {
-		hasFile := slices.Contains(others, filepath.Join(dir, api.BundleName(now.Coop, far.Device)))
+		hasFile := slices.Contains(others, filepath.Join(dir, computerapi.BundleName(now.Coop, far.Device)))
 		if !hasFile && len(q.Have) > 0 { // without notes, the file has everything
 			q.Have = append(q.Have, far.Note)
 		}
@@ -60,12 +62,12 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 		}
 		return err
 	}
-	status, err := api.Call(ctx, c, api.StatusRoute, api.StatusRequest{})
+	status, err := api.Call(ctx, c, allapi.StatusRoute, allapi.StatusRequest{})
 	if err != nil {
 		return err
 	}
 	return t.PrintResult(out, func() {
-		restored := func(task api.Task) bool { return task.Kind == string(peers.TaskRemoveDevice) }
+		restored := func(task allapi.Task) bool { return task.Kind == string(peers.TaskRemoveDevice) }
 		reportFolderSync(t, before, now, out, !now.Joined || slices.ContainsFunc(status.Tasks, restored))
 		t.Warn(status.Damage)
 		t.Warn(status.Clock)
@@ -74,7 +76,7 @@ func syncFolder(t *cli.Terminal, ctx context.Context, c *api.Client, dir string,
 }
 
 // reportFolderSync reports what was imported, who has joined and what was saved for others.
-func reportFolderSync(t *cli.Terminal, before, now api.HaveResponse, out syncedFolder, isNew bool) {
+func reportFolderSync(t *cli.Terminal, before, now computerapi.HaveResponse, out syncedFolder, isNew bool) {
 	// A new device cannot open the files of computers that have not heard of it. That is a problem only if none opens.
 	opened := slices.ContainsFunc(out.Read, func(f importedBundle) bool { return f.Error == nil })
 	skipped := 0
@@ -109,12 +111,12 @@ func reportFolderSync(t *cli.Terminal, before, now api.HaveResponse, out syncedF
 
 // writeOwnBundle replaces this device's sync file.
 func writeOwnBundle(
-	t *cli.Terminal, ctx context.Context, c *api.Client, q api.BundleRequest, path string,
+	t *cli.Terminal, ctx context.Context, c *api.Client, q computerapi.BundleRequest, path string,
 ) (out writtenBundle, err error) {
 	p := t.NewProgress(0)
 	out.File = path
 	err = cli.ReplaceAtomically(path, func(to io.Writer) (err error) {
-		out.Records, err = api.Fetch(ctx, c, api.BundleRoute, q, io.MultiWriter(to, p))
+		out.Records, err = api.Fetch(ctx, c, computerapi.BundleRoute, q, io.MultiWriter(to, p))
 		return err
 	})
 	out.Bytes = p.Bytes

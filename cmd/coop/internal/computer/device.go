@@ -9,6 +9,8 @@ import (
 	"coop/cmd/coop/internal/people"
 	"coop/node/service/computer"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 )
 
 func deviceCmd(t *cli.Terminal) *cobra.Command {
@@ -20,17 +22,17 @@ func deviceCmd(t *cli.Terminal) *cobra.Command {
 		Use: "invite", Short: "Create a code to add another device of yours", Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			next := t.Tr("on your other device, run this and paste the code: coop join - --as DEVICE-NAME")
-			return people.CreateInvitation(t, c, api.InviteRequest{Device: true}, next)
+			return people.CreateInvitation(t, c, peopleapi.InviteRequest{Device: true}, next)
 		},
 	}
-	list := cli.ListCmd(t, api.DevicesRoute, printDevices, &cobra.Command{
+	list := cli.ListCmd(t, computerapi.DevicesRoute, printDevices, &cobra.Command{
 		Use: "list", Short: "List your devices", Aliases: []string{"ls"},
 	}, nil)
 	c.AddCommand(invite, list, deviceRevokeCmd(t), deviceSeatCmd(t), deviceTrustCmd(t))
 	return c
 }
 
-func printDevices(t *cli.Terminal, out api.DevicesResponse) {
+func printDevices(t *cli.Terminal, out computerapi.DevicesResponse) {
 	var rows [][]string
 	for _, d := range out.Devices {
 		teller, here := "", ""
@@ -58,7 +60,7 @@ copies sign changes, the co-op blocks this device, including both copies.`,
 					cli.UsageError("if another copy of this data folder is also used, both copies will be blocked"),
 					"if this is the only copy in use, add --yes")
 			}
-			return t.CallAndConfirm(c.Context(), api.TrustHomeRoute, "this computer can sign changes again")
+			return t.CallAndConfirm(c.Context(), computerapi.TrustHomeRoute, "this computer can sign changes again")
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that no other copy of this data folder is in use")
@@ -136,7 +138,7 @@ var deviceWords = cli.WordTable{
 }
 
 func completeDevices(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.DevicesRoute, api.Nothing{})
+	all, err := cli.CallRoute(t, ctx, computerapi.DevicesRoute, api.Nothing{})
 	for _, d := range all.Devices {
 		out = append(out, cli.Line(d.Name))
 	}

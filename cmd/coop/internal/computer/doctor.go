@@ -8,6 +8,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 func doctorCmd(t *cli.Terminal) *cobra.Command {
@@ -19,10 +20,10 @@ clock, and suggests a fix for each problem.
 It also checks changed listings and drafts for consistency, which Coop otherwise does once
 a day. The first check can take a while.`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			var out api.DoctorResponse
+			var out computerapi.DoctorResponse
 			err := t.WithClient(c.Context(), func(ctx context.Context, c *api.Client) (err error) {
 				defer cli.ReportPeriodically(ctx, func(ctx context.Context) { noteCheckProgress(t, ctx, c) })()
-				out, err = api.Call(ctx, c, api.DoctorRoute, api.Nothing{})
+				out, err = api.Call(ctx, c, computerapi.DoctorRoute, api.Nothing{})
 				return err
 			})
 			if err != nil {
@@ -35,7 +36,7 @@ a day. The first check can take a while.`,
 
 // noteCheckProgress says how far the health checks have come.
 func noteCheckProgress(t *cli.Terminal, ctx context.Context, c *api.Client) {
-	switch p, err := api.Call(ctx, c, api.DoctorProgressRoute, api.Nothing{}); {
+	switch p, err := api.Call(ctx, c, computerapi.DoctorProgressRoute, api.Nothing{}); {
 	case ctx.Err() != nil:
 	case err == nil && p.Records > 0:
 		t.Note("  checked %d of %d records. If you stop now, the next check continues from here", p.Checked, p.Records)
@@ -44,7 +45,7 @@ func noteCheckProgress(t *cli.Terminal, ctx context.Context, c *api.Client) {
 	}
 }
 
-func printChecks(t *cli.Terminal, out api.DoctorResponse) {
+func printChecks(t *cli.Terminal, out computerapi.DoctorResponse) {
 	marks := map[string]string{api.CheckWell: "✓", api.CheckIll: "✗", api.CheckUnknown: "?"}
 	for _, c := range out.Checks {
 		fmt.Fprintf(t.Out, "%s %s: %s\n", marks[c.State], t.Cell(c.Name), cli.Line(c.Says.Text))

@@ -15,7 +15,8 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/rules/listing"
 	"coop/crdt/text"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/marketapi"
 )
 
 func exportCmd(t *cli.Terminal) *cobra.Command {
@@ -40,26 +41,26 @@ the changes with "coop listing import". The last column, "apart", shows conflict
 		Use: "decision ID FILE", Short: "Export an audit file for a decision", Args: cli.Args(cobra.ExactArgs(2)),
 		Long: cli.AuditFileHelp, ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportEvidence(t, c.Context(), api.EvidenceRequest{Decision: a[0]}, a[1])
+			return exportEvidence(t, c.Context(), allapi.EvidenceRequest{Decision: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "record ID FILE", Short: "Export an audit file for a record", Args: cli.Args(cobra.ExactArgs(2)),
 		Long: cli.AuditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportEvidence(t, c.Context(), api.EvidenceRequest{Record: a[0]}, a[1])
+			return exportEvidence(t, c.Context(), allapi.EvidenceRequest{Record: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "ledger FILE", Short: "Export an audit file for all balances", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: cli.AuditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return exportEvidence(t, c.Context(), api.EvidenceRequest{Ledger: true}, a[0])
+			return exportEvidence(t, c.Context(), allapi.EvidenceRequest{Ledger: true}, a[0])
 		},
 	}, exportAllCmd(t))
 	return c
 }
 
-func exportEvidence(t *cli.Terminal, ctx context.Context, q api.EvidenceRequest, path string) error {
-	e, err := cli.CallRoute(t, ctx, api.EvidenceRoute, q)
+func exportEvidence(t *cli.Terminal, ctx context.Context, q allapi.EvidenceRequest, path string) error {
+	e, err := cli.CallRoute(t, ctx, allapi.EvidenceRoute, q)
 	if err != nil {
 		return err
 	}
@@ -67,7 +68,8 @@ func exportEvidence(t *cli.Terminal, ctx context.Context, q api.EvidenceRequest,
 }
 
 func exportListings(t *cli.Terminal, ctx context.Context, path string) error {
-	mine, err := cli.CallAllPages(t, ctx, api.ListingsRoute, api.ListingsRequest{Mine: true, All: true, Hidden: true})
+	mine, err := cli.CallAllPages(t, ctx, marketapi.ListingsRoute,
+		marketapi.ListingsRequest{Mine: true, All: true, Hidden: true})
 	if err != nil {
 		return err
 	}
@@ -84,14 +86,14 @@ func exportListings(t *cli.Terminal, ctx context.Context, path string) error {
 const byteOrderMark = "\ufeff"
 
 // writeListingsCSV writes listings with the byte order mark that Excel needs to detect UTF-8.
-func writeListingsCSV(to io.Writer, all []api.Listing) error {
+func writeListingsCSV(to io.Writer, all []marketapi.Listing) error {
 	if _, err := io.WriteString(to, byteOrderMark); err != nil {
 		return err
 	}
 	return listing.WriteCSV(to, draftsOf(all))
 }
 
-func draftsOf(all []api.Listing) iter.Seq[listing.Draft] {
+func draftsOf(all []marketapi.Listing) iter.Seq[listing.Draft] {
 	return func(yield func(listing.Draft) bool) {
 		for _, l := range all {
 			d := draftOf(l)
@@ -103,7 +105,7 @@ func draftsOf(all []api.Listing) iter.Seq[listing.Draft] {
 	}
 }
 
-func draftOf(l api.Listing) listing.Draft {
+func draftOf(l marketapi.Listing) listing.Draft {
 	d := listing.Draft{
 		Kind: listing.Kind(l.Kind), Status: listing.Status(l.Status), Title: l.Title, Text: l.Text,
 		Category: l.Category, Tags: l.Tags, Price: l.Price, Quantity: l.Quantity, Place: l.Place,

@@ -16,6 +16,11 @@ import (
 	"coop/crdt/record"
 	"coop/node/format/sheet"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/peopleapi"
 )
 
 // evidenceFile is the name of the audit file in a full export.
@@ -108,15 +113,15 @@ type exporter struct {
 
 func (e *exporter) writeAll() {
 	// This comes first because it fails if the keys are locked.
-	e.writeFile(evidenceFile, fetchOne(e, api.EvidenceRoute, api.EvidenceRequest{}).Evidence)
-	for _, table := range api.Tables() {
+	e.writeFile(evidenceFile, fetchOne(e, allapi.EvidenceRoute, allapi.EvidenceRequest{}).Evidence)
+	for _, table := range allapi.Tables() {
 		e.writeTable(table)
 	}
-	listings := fetchAll(e, api.ListingsRoute, api.ListingsRequest{All: true, Hidden: true}).Listings
+	listings := fetchAll(e, marketapi.ListingsRoute, marketapi.ListingsRequest{All: true, Hidden: true}).Listings
 	e.write("listings.csv", func(to io.Writer) error { return writeListingsCSV(to, listings) })
 	e.writeBooks()
-	for _, a := range fetchOne(e, api.BankRoute, api.Nothing{}).Accounts {
-		entries := fetchAll(e, api.BankEntriesRoute, api.BankEntriesRequest{Account: a.ID.String()})
+	for _, a := range fetchOne(e, booksapi.BankRoute, api.Nothing{}).Accounts {
+		entries := fetchAll(e, booksapi.BankEntriesRoute, booksapi.BankEntriesRequest{Account: a.ID.String()})
 		writeRows(e, "books/"+a.Kind+"-"+a.ID.Short(), entries.Posted)
 	}
 	e.writeDocument("ledger")
@@ -124,15 +129,15 @@ func (e *exporter) writeAll() {
 
 // writePrivate adds the sealed texts that the user can read, in the clear.
 func (e *exporter) writePrivate() {
-	writeRows(e, "private/messages", fetchAll(e, api.MessagesRoute, api.MessagesRequest{}).Messages)
-	register := fetchAll(e, api.PrivateRegisterRoute, api.PrivateRegisterRequest{})
+	writeRows(e, "private/messages", fetchAll(e, peopleapi.MessagesRoute, peopleapi.MessagesRequest{}).Messages)
+	register := fetchAll(e, peopleapi.PrivateRegisterRoute, peopleapi.PrivateRegisterRequest{})
 	writeRows(e, "private/register", register.People)
 	e.writeFile("private/register.csv", register.CSV())
 }
 
 // writeTable writes a table as JSON Lines and as CSV, and then the files of its rows.
 func (e *exporter) writeTable(table api.Table) {
-	rows := fetchAll(e, api.TableRoute, api.TableRequest{Name: table.Name}).Rows
+	rows := fetchAll(e, allapi.TableRoute, api.TableRequest{Name: table.Name}).Rows
 	values := make([]json.RawMessage, len(rows))
 	for i, row := range rows {
 		values[i] = row.Value
@@ -186,27 +191,27 @@ func (e *exporter) writeAttachments(a api.Attachments) {
 		e.writeAttachedFiles(id)
 	}
 	for _, id := range a.Minutes {
-		minutes := fetchOne(e, api.MeetingMinutesRoute, api.IDRequest{ID: id.String()})
+		minutes := fetchOne(e, decideapi.MeetingMinutesRoute, api.IDRequest{ID: id.String()})
 		e.writeFile("minutes/"+cli.LocalDay(minutes.Meeting.Start)+"-"+id.String()+".md", []byte(minutes.Markdown))
 	}
 }
 
 func (e *exporter) writeDocument(id string) {
 	if e.err == nil && document.HasAutomerge && e.isNew("documents/"+id) {
-		d, err := api.Call(e.ctx, e.client, api.DocumentRoute, api.IDRequest{ID: id})
+		d, err := api.Call(e.ctx, e.client, allapi.DocumentRoute, api.IDRequest{ID: id})
 		e.writeOrSkip("documents/"+id+".automerge", d.Automerge, err)
 	}
 }
 
 func (e *exporter) writePhoto(id record.ID) {
 	if e.err == nil && e.isNew("photos/"+id.String()) {
-		p, err := api.Call(e.ctx, e.client, api.PhotoRoute, api.IDRequest{ID: id.String()})
+		p, err := api.Call(e.ctx, e.client, marketapi.PhotoRoute, api.IDRequest{ID: id.String()})
 		e.writeOrSkip("photos/"+id.String()+".jpg", p.JPEG, err)
 	}
 }
 
 func (e *exporter) writeAttachedFiles(id record.ID) {
-	for i, name := range fetchOne(e, api.AttachmentRoute, api.IDRequest{ID: id.String()}).FileNames() {
+	for i, name := range fetchOne(e, booksapi.AttachmentRoute, api.IDRequest{ID: id.String()}).FileNames() {
 		if e.err == nil {
 			data, err := books.FetchAttachedFile(e.ctx, e.client, id, i)
 			e.writeOrSkip("attachments/"+id.String()+"/"+name, data, err)
@@ -282,17 +287,17 @@ func fetchAll[Q, A any](e *exporter, r api.Route[Q, A], q Q) (out A) {
 
 // writeBooks adds the journals, the ValueFlows file and each currency's report and accounts to a full export.
 func (e *exporter) writeBooks() {
-	for _, q := range []api.LedgerFileRequest{{Format: "hledger"}, {Format: "beancount"}, {Format: "valueflows"}} {
-		e.write("books/"+q.FileName(), books.FetchDownload(e.ctx, e.client, api.LedgerFileRoute, q))
+	for _, q := range []booksapi.LedgerFileRequest{{Format: "hledger"}, {Format: "beancount"}, {Format: "valueflows"}} {
+		e.write("books/"+q.FileName(), books.FetchDownload(e.ctx, e.client, booksapi.LedgerFileRoute, q))
 	}
 	seen := map[string]bool{}
-	for _, b := range fetchAll(e, api.AccountsRoute, api.AccountRequest{}).Balances {
+	for _, b := range fetchAll(e, booksapi.AccountsRoute, booksapi.AccountRequest{}).Balances {
 		if !seen[b.Unit] {
 			seen[b.Unit] = true
 			e.writeFile("books/report-"+b.Unit+".xlsx",
-				fetchOne(e, api.ReportFileRoute, api.ReportRequest{Unit: b.Unit}).File)
-			q := api.AccountsFileRequest{Unit: b.Unit}
-			e.write("books/"+q.FileName(), books.FetchDownload(e.ctx, e.client, api.AccountsFileRoute, q))
+				fetchOne(e, booksapi.ReportFileRoute, booksapi.ReportRequest{Unit: b.Unit}).File)
+			q := booksapi.AccountsFileRequest{Unit: b.Unit}
+			e.write("books/"+q.FileName(), books.FetchDownload(e.ctx, e.client, booksapi.AccountsFileRoute, q))
 		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func foundCmd(t *cli.Terminal) *cobra.Command {
@@ -100,7 +100,7 @@ func checkUnitNouns(in start.FoundAs) error {
 	}
 	for _, typed := range in.Bylaws {
 		clause, nouns, _ := strings.Cut(typed, "=")
-		if err := api.CheckUnitNouns(clause, nouns, codes); err != nil {
+		if err := decideapi.CheckUnitNouns(clause, nouns, codes); err != nil {
 			return err
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // fromHomeFlag adds --from-home to a command that runs one data folder.
@@ -60,8 +61,8 @@ func onlySets(c *cobra.Command, name string) bool {
 
 // setFromHome changes the setting of a running node, which may be a service that has no terminal to restart it from.
 func setFromHome(t *cli.Terminal, c *cobra.Command, on bool) error {
-	q := api.SetFromHomeRequest{On: on, AtHome: &on}
-	return cli.CallAndPrint(t, c.Context(), api.SetFromHomeRoute, q, func(api.Nothing) {
+	q := computerapi.SetFromHomeRequest{On: on, AtHome: &on}
+	return cli.CallAndPrint(t, c.Context(), computerapi.SetFromHomeRoute, q, func(api.Nothing) {
 		if on {
 			t.Note("✓ Coop is already running, and now syncs from home")
 			noteWhoSees(t)
@@ -78,7 +79,7 @@ func noteWhoSees(t *cli.Terminal) {
 
 // noteRememberedSettings names the settings that apply although the command may not have given them.
 func noteRememberedSettings(t *cli.Terminal, s *runningNode) {
-	fromHome, err := api.Call(s.Context(), s.client, api.FromHomeRoute, api.Nothing{})
+	fromHome, err := api.Call(s.Context(), s.client, computerapi.FromHomeRoute, api.Nothing{})
 	switch {
 	case err != nil || !fromHome.On:
 	case fromHome.Sync.State == api.CheckIll:

@@ -10,12 +10,13 @@ import (
 	"coop/node/keys"
 	"coop/node/store/format0"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/words"
 )
 
 func homeCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "home", Short: "Manage the co-ops on this computer"}
-	var q api.RemoveRequest
+	var q computerapi.RemoveRequest
 	remove := &cobra.Command{
 		Use: "remove --yes NAME-OF-THE-CO-OP", Short: "Remove a co-op and your keys from this computer",
 		Args: cli.Args(cobra.NoArgs),
@@ -72,12 +73,12 @@ func listHomes(t *cli.Terminal) error {
 }
 
 // removeHome deletes the data folder, and waits until it is gone.
-func removeHome(t *cli.Terminal, ctx context.Context, q api.RemoveRequest) error {
+func removeHome(t *cli.Terminal, ctx context.Context, q computerapi.RemoveRequest) error {
 	dir, err := t.HomeDir()
 	if err != nil {
 		return err
 	}
-	if _, err := cli.CallRoute(t, ctx, api.RemoveRoute, q); err != nil {
+	if _, err := cli.CallRoute(t, ctx, computerapi.RemoveRoute, q); err != nil {
 		return err
 	}
 	if err := awaitDown(ctx, dir); err != nil {

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/service/computer"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // addHostingCommands adds the commands for the always-on node.
@@ -19,7 +20,7 @@ func addHostingCommands(t *cli.Terminal, root *cobra.Command) {
 	c := hostCmd(t)
 	c.AddCommand(
 		hostAddCmd(t),
-		cli.QueryCmd(t, api.HostRoute, printHost, &cobra.Command{
+		cli.QueryCmd(t, computerapi.HostRoute, printHost, &cobra.Command{
 			Use: "show", Short: "Show the always-on node and what it could do",
 		}, nil),
 		&cobra.Command{
@@ -60,7 +61,7 @@ func hostAddCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func addHost(t *cli.Terminal, ctx context.Context, name string, cmd computer.AddHost, yes bool) error {
-	found, err := cli.CallRoute(t, ctx, api.ConnectHostRoute, api.ConnectHostRequest{Name: name})
+	found, err := cli.CallRoute(t, ctx, computerapi.ConnectHostRoute, computerapi.ConnectHostRequest{Name: name})
 	if err != nil {
 		return err
 	}
@@ -79,7 +80,7 @@ func addHost(t *cli.Terminal, ctx context.Context, name string, cmd computer.Add
 	return t.Sign(ctx, cmd, "proposal opened", shared.VoteHint)
 }
 
-func printHost(t *cli.Terminal, h api.HostResponse) {
+func printHost(t *cli.Terminal, h computerapi.HostResponse) {
 	switch {
 	case h.Name == "":
 		t.Warn(&t.Localize(reason.New("host/none")).Localized)

@@ -24,7 +24,7 @@ import (
 	"coop/node/store"
 	"coop/node/view"
 	"coop/sync/p2p"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 const hostHelp = `Run this on a rented server or a Raspberry Pi that the domain NAME leads to. It asks for an
@@ -117,7 +117,7 @@ func runHost(t *cli.Terminal, ctx context.Context, f hostFlags) error {
 	if err != nil {
 		return err
 	}
-	status, err := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
+	status, err := cli.CallRoute(t, ctx, allapi.StatusRoute, allapi.StatusRequest{})
 	if err != nil {
 		return err
 	}

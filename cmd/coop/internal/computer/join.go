@@ -15,7 +15,7 @@ import (
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -116,7 +116,7 @@ func join(t *cli.Terminal, ctx context.Context, j joinFlags, code []string) erro
 			err = warnIfNotCarriedOver(t, s)
 		case err == nil:
 			// This does not depend on --words, because an interrupted join continues without that flag.
-			var status api.Status
+			var status allapi.Status
 			if status, err = s.status(); err == nil {
 				offerDeviceRemoval(t, status)
 			}
@@ -234,7 +234,7 @@ func awaitAdmission(t *cli.Terminal, s *runningNode, wait time.Duration) error {
 }
 
 // describeDownload describes how many records are still to arrive. It returns "" if none are.
-func describeDownload(t *cli.Terminal, s api.Status) string {
+func describeDownload(t *cli.Terminal, s allapi.Status) string {
 	for _, p := range s.Peers {
 		if p.Receiving > 0 {
 			return t.Tr("syncing, records left: %d", p.Receiving)
@@ -245,7 +245,7 @@ func describeDownload(t *cli.Terminal, s api.Status) string {
 
 // describeJoinState describes the state of a join request, preferring the node's latest event. It returns a hint if the
 // request was refused.
-func describeJoinState(t *cli.Terminal, s api.Status) (waits, hint string) {
+func describeJoinState(t *cli.Terminal, s allapi.Status) (waits, hint string) {
 	waits = cmp.Or(describeDownload(t, s), cli.FormatMessage(s.Waits),
 		t.Tr("no member's computer can be reached. They may be off, or behind a router. You can leave this running"))
 	if n := len(s.Events); n > 0 {

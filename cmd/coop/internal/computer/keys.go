@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/keys"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // protections describes each way of protecting the keys.
@@ -32,7 +33,7 @@ or the keyring.`
 
 func keysCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "keys", Short: "Protect your keys on this computer"}
-	c.AddCommand(cli.QueryCmd(t, api.KeysRoute, printKeys, &cobra.Command{
+	c.AddCommand(cli.QueryCmd(t, computerapi.KeysRoute, printKeys, &cobra.Command{
 		Use: "show", Short: "Show how your keys are protected",
 	}, nil), &cobra.Command{
 		Use: "protect keyring|passphrase|none", Short: "Encrypt your keys on this disk", Long: protectLong,
@@ -45,7 +46,7 @@ func keysCmd(t *cli.Terminal) *cobra.Command {
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()
 			}
-			return t.CallAndConfirm(c.Context(), api.LockRoute, "locked")
+			return t.CallAndConfirm(c.Context(), computerapi.LockRoute, "locked")
 		},
 	}, &cobra.Command{
 		Use: "unlock", Short: "Unlock your keys while Coop is running", Args: cli.Args(cobra.NoArgs),
@@ -64,7 +65,7 @@ func keysCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printKeys(t *cli.Terminal, out api.KeysResponse) {
+func printKeys(t *cli.Terminal, out computerapi.KeysResponse) {
 	state, spare := "", t.Tr("no spare recovery phrase; create one with `coop words spare`")
 	if out.Locked {
 		state = t.Tr("locked")
@@ -80,16 +81,16 @@ func protectKeys(t *cli.Terminal, ctx context.Context, guard string) error {
 		return cli.UsageError("the protection must be keyring, passphrase or none, not %q", guard)
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		now, err := api.Call(ctx, c, api.KeysRoute, api.Nothing{})
+		now, err := api.Call(ctx, c, computerapi.KeysRoute, api.Nothing{})
 		if err == nil && now.Guard == keys.GuardPassphrase {
 			err = t.Unlock(ctx, c, true)
 		}
-		q := api.ProtectRequest{Guard: guard, Before: t.KnownPassphrase}
+		q := computerapi.ProtectRequest{Guard: guard, Before: t.KnownPassphrase}
 		if err == nil && guard == keys.GuardPassphrase {
 			q.Passphrase, err = newPassphrase(t)
 		}
 		if err == nil {
-			_, err = api.Call(ctx, c, api.ProtectRoute, q)
+			_, err = api.Call(ctx, c, computerapi.ProtectRoute, q)
 		}
 		if err != nil {
 			return err

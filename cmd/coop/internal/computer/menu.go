@@ -6,6 +6,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // addMenuCommands adds the commands for the parts that a co-op uses, and for what Home shows as coming up.
@@ -16,7 +17,7 @@ func addMenuCommands(t *cli.Terminal, root *cobra.Command) {
 		Long: "This only affects menus. All commands and pages keep working.",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.PartsRoute, printParts, &cobra.Command{Use: "list", Short: "List the parts"}, noInputs),
+		cli.ListCmd(t, allapi.PartsRoute, printParts, &cobra.Command{Use: "list", Short: "List the parts"}, noInputs),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "set", Short: "Show or hide parts, as a membership admin",
 			Example: "coop parts set --main orders --hide shares,dividends",
@@ -26,12 +27,12 @@ func addMenuCommands(t *cli.Terminal, root *cobra.Command) {
 			in.StringSliceVar(&cmd.Hide, "hide", nil, "parts to hide, separated by commas")
 		}, "menus saved"),
 	)
-	root.AddCommand(c, cli.ListCmd(t, api.UpcomingRoute, printUpcoming, &cobra.Command{
+	root.AddCommand(c, cli.ListCmd(t, allapi.UpcomingRoute, printUpcoming, &cobra.Command{
 		Use: "upcoming", Short: "List your next deadlines, pickups, shifts and meetings",
 	}, noInputs))
 }
 
-func printParts(t *cli.Terminal, out api.PartsResponse) {
+func printParts(t *cli.Terminal, out allapi.PartsResponse) {
 	var rows [][]string
 	for _, p := range out.Parts {
 		status := "hidden"
@@ -45,7 +46,7 @@ func printParts(t *cli.Terminal, out api.PartsResponse) {
 	t.PrintTable([]string{"PART", "STATUS", "NAME"}, rows)
 }
 
-func printUpcoming(t *cli.Terminal, out api.UpcomingResponse) {
+func printUpcoming(t *cli.Terminal, out allapi.UpcomingResponse) {
 	var rows [][]string
 	for _, d := range out.Dates {
 		rows = append(rows, []string{t.ID(d.About.ID.String()), t.When(d.At), t.Cell(d.What), cli.Line(d.About.Title)})

@@ -17,6 +17,7 @@ import (
 	"coop/node/service/peers"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/words"
 )
 
@@ -29,7 +30,8 @@ has gone backwards, or if it has jumped far ahead. It then closes no votes and s
 deadlines, and coop status shows a warning. This lasts until the clocks agree or you run
 this command.`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return t.CallAndConfirm(c.Context(), api.ClockOKRoute, "this computer's clock is confirmed as correct")
+			return t.CallAndConfirm(c.Context(), computerapi.ClockOKRoute,
+				"this computer's clock is confirmed as correct")
 		},
 	})
 	return c
@@ -44,14 +46,15 @@ func peersCmd(t *cli.Terminal) *cobra.Command {
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()
 			}
-			return cli.CallAndPrint(t, c.Context(), api.PeersRoute, api.Nothing{}, func(out api.PeersResponse) {
-				printPeers(t, out)
-			})
+			return cli.CallAndPrint(t, c.Context(), computerapi.PeersRoute, api.Nothing{},
+				func(out computerapi.PeersResponse) {
+					printPeers(t, out)
+				})
 		},
 	}
 }
 
-func printPeers(t *cli.Terminal, out api.PeersResponse) {
+func printPeers(t *cli.Terminal, out computerapi.PeersResponse) {
 	t.Warn(out.OtherVersion)
 	var rows [][]string
 	for _, p := range out.Peers {
@@ -85,7 +88,7 @@ func printPeers(t *cli.Terminal, out api.PeersResponse) {
 	}
 }
 
-func peerState(t *cli.Terminal, p api.Peer) string {
+func peerState(t *cli.Terminal, p computerapi.Peer) string {
 	switch {
 	case p.Connecting:
 		return t.PipedOr("at the door", t.Tr("still connecting"))
@@ -115,8 +118,8 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 			if follow {
 				return followLog(t, c.Context(), after)
 			}
-			return cli.PrintAllPages(t, c.Context(), api.LogRoute, api.LogRequest{After: after},
-				func(out api.LogResponse) {
+			return cli.PrintAllPages(t, c.Context(), computerapi.LogRoute, computerapi.LogRequest{After: after},
+				func(out computerapi.LogResponse) {
 					var rows [][]string
 					for _, e := range out.Entries {
 						rows = append(rows, logRow(t, e))
@@ -128,7 +131,7 @@ keeps showing new ones, and shows a pending record again when it is confirmed.`,
 	c.Flags().BoolVarP(&follow, "follow", "f", false, "Keep showing new records until interrupted")
 	cli.AtMostOne(c, "follow", "limit")
 	c.Flags().IntVar(&after, "after", 0, "Show only records after this position, which --json gives for each record")
-	c.AddCommand(cli.QueryCmd(t, api.RecordRoute, printRecord, &cobra.Command{
+	c.AddCommand(cli.QueryCmd(t, computerapi.RecordRoute, printRecord, &cobra.Command{
 		Use: "show ID", Short: "Show a record and who is known to have it",
 		Long: `Shows a record as it was signed, and who is known to have it. Someone is known to have a
 record if they wrote a later one that depends on it, or if their computer has reported it.
@@ -139,7 +142,7 @@ amounts in minor units. Empty fields appear only with --json.`,
 }
 
 // printRecord prints a record and how far it has spread.
-func printRecord(t *cli.Terminal, r api.RecordResponse) {
+func printRecord(t *cli.Terminal, r computerapi.RecordResponse) {
 	printSignedRecord(t, r.Signed)
 	held := len(r.HeldBy)
 	t.PrintFields("held by", t.Tr("%d of %d people: %s", held, held+len(r.Unknown), cli.JoinNames(r.HeldBy)),
@@ -164,7 +167,7 @@ func printRecord(t *cli.Terminal, r api.RecordResponse) {
 	}
 }
 
-func logRow(t *cli.Terminal, e api.LogEntry) []string {
+func logRow(t *cli.Terminal, e computerapi.LogEntry) []string {
 	state := t.PipedOr("not in the minutes yet", t.Tr("pending"))
 	if e.Committed {
 		state = t.PipedOr("in the minutes", "") // nearly all are, and the table needs the room
@@ -180,9 +183,10 @@ func followLog(t *cli.Terminal, ctx context.Context, after int) error {
 		return cli.ErrNotRunning()
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		return api.Follow(ctx, c, api.FollowRoute, api.FollowRequest{After: after}, func(e api.LogEntry) error {
-			return t.PrintResult(e, func() { fmt.Fprintln(t.Out, cli.JoinTabSeparated(logRow(t, e))) })
-		})
+		return api.Follow(ctx, c, computerapi.FollowRoute, computerapi.FollowRequest{After: after},
+			func(e computerapi.LogEntry) error {
+				return t.PrintResult(e, func() { fmt.Fprintln(t.Out, cli.JoinTabSeparated(logRow(t, e))) })
+			})
 	})
 }
 
@@ -201,7 +205,7 @@ With -, it asks for an invitation code of your co-op and connects to the address
 			if !t.IsRunning() {
 				return cli.ErrNotRunning()
 			}
-			q := api.SyncRequest{}
+			q := computerapi.SyncRequest{}
 			if len(a) == 1 {
 				q.Peer = a[0]
 			}
@@ -213,7 +217,7 @@ With -, it asks for an invitation code of your co-op and connects to the address
 				if err != nil {
 					return err
 				}
-				q = api.SyncRequest{Code: code}
+				q = computerapi.SyncRequest{Code: code}
 			}
 			out, err := syncOnce(t, c.Context(), q, wait, timeout)
 			if err != nil {
@@ -227,7 +231,7 @@ With -, it asks for an invitation code of your co-op and connects to the address
 	return c
 }
 
-func printSyncResult(t *cli.Terminal, out api.SyncResponse) {
+func printSyncResult(t *cli.Terminal, out computerapi.SyncResponse) {
 	t.Warn(out.OtherVersion)
 	if out.Peers == 0 && out.OtherVersion != nil {
 		return
@@ -242,11 +246,11 @@ func printSyncResult(t *cli.Terminal, out api.SyncResponse) {
 
 // syncOnce asks peers for changes. With wait, it repeats until all have the same records.
 func syncOnce(
-	t *cli.Terminal, ctx context.Context, q api.SyncRequest, wait bool, timeout time.Duration,
-) (api.SyncResponse, error) {
+	t *cli.Terminal, ctx context.Context, q computerapi.SyncRequest, wait bool, timeout time.Duration,
+) (computerapi.SyncResponse, error) {
 	end := t.Now().Add(timeout)
 	for {
-		out, err := cli.CallRoute(t, ctx, api.SyncRoute, q)
+		out, err := cli.CallRoute(t, ctx, computerapi.SyncRoute, q)
 		if err != nil || !wait || (out.Peers > 0 && out.Equal == out.Peers) {
 			return out, err
 		}

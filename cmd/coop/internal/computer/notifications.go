@@ -5,6 +5,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 func notificationsCmd(t *cli.Terminal) *cobra.Command {
@@ -21,17 +22,18 @@ it, or "normal" for the default. These settings stay private on this computer.`,
 		Example: "coop news k3fabcde quiet",
 		RunE: func(c *cobra.Command, a []string) error {
 			if len(a) == 2 {
-				return cli.CallAndPrint(t, c.Context(), api.HearRoute, api.HearRequest{ID: a[0], How: a[1]},
+				return cli.CallAndPrint(t, c.Context(), allapi.HearRoute, allapi.HearRequest{ID: a[0], How: a[1]},
 					func(api.Nothing) {
 						t.Note("✓ notifications for %s are set to %q", a[0], a[1])
 					})
 			}
-			out, err := cli.CallRoute(t, c.Context(), api.NotificationsRoute, api.Nothing{})
+			out, err := cli.CallRoute(t, c.Context(), allapi.NotificationsRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}
 			if seen {
-				if _, err := cli.CallRoute(t, c.Context(), api.SeeRoute, api.SeeRequest{Place: out.Place}); err != nil {
+				if _, err := cli.CallRoute(t, c.Context(), allapi.SeeRoute,
+					allapi.SeeRequest{Place: out.Place}); err != nil {
 					return err
 				}
 			}
@@ -51,7 +53,7 @@ func noneOrTwo(c *cobra.Command, a []string) error {
 	return cobra.ExactArgs(2)(c, a)
 }
 
-func printNotifications(t *cli.Terminal, out api.NotificationsResponse, all bool) {
+func printNotifications(t *cli.Terminal, out allapi.NotificationsResponse, all bool) {
 	var rows [][]string
 	for _, n := range out.Notifications {
 		if !n.New && !all && n.Why != "due" {

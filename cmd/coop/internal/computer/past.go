@@ -19,6 +19,7 @@ import (
 	"coop/node/archive"
 	"coop/node/files"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 func pastCmd(t *cli.Terminal) *cobra.Command {
@@ -30,11 +31,11 @@ func pastCmd(t *cli.Terminal) *cobra.Command {
 Imported history is read-only and does not affect balances or votes. It is not synced to
 other members or included in backups, so keep the original export.`,
 		RunE: func(c *cobra.Command, a []string) error { return importPast(t, c.Context(), a[0]) },
-	}, cli.ListCmd(t, api.PastsRoute, printPasts, &cobra.Command{
+	}, cli.ListCmd(t, allapi.PastsRoute, printPasts, &cobra.Command{
 		Use: "list", Short: "List imported histories",
-	}, nil), cli.QueryCmd(t, api.PastRoute, printImportedHistory, &cobra.Command{
+	}, nil), cli.QueryCmd(t, allapi.PastRoute, printImportedHistory, &cobra.Command{
 		Use: "show NAME|ID", Short: "Show an imported history",
-	}, cli.BindID), cli.QueryCmd(t, api.RemovePastRoute, printRemovedPast, &cobra.Command{
+	}, cli.BindID), cli.QueryCmd(t, allapi.RemovePastRoute, printRemovedPast, &cobra.Command{
 		Use: "remove NAME|ID", Short: "Remove an imported history",
 	}, cli.BindID))
 	return c
@@ -49,11 +50,11 @@ func importPast(t *cli.Terminal, ctx context.Context, path string) error {
 		return cli.WithHint(cli.UsageError("%v", err), "use a folder created by `coop export all`")
 	}
 	defer file.Close()
-	if err := api.CheckPastSize(files.Remaining(file)); err != nil {
+	if err := allapi.CheckPastSize(files.Remaining(file)); err != nil {
 		return err
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		out, err := api.Send(ctx, c, api.ImportPastRoute, api.Nothing{}, file)
+		out, err := api.Send(ctx, c, allapi.ImportPastRoute, api.Nothing{}, file)
 		if err != nil {
 			return err
 		}
@@ -64,7 +65,7 @@ func importPast(t *cli.Terminal, ctx context.Context, path string) error {
 	})
 }
 
-func printPasts(t *cli.Terminal, out api.PastsResponse) {
+func printPasts(t *cli.Terminal, out allapi.PastsResponse) {
 	var rows [][]string
 	for _, l := range out.Coops {
 		rows = append(rows, []string{t.ID(l.ID.String()), cli.Line(l.Name), fmt.Sprint(l.Records), t.When(l.Latest)})
@@ -76,7 +77,7 @@ func printRemovedPast(t *cli.Terminal, out archive.Label) {
 	t.Note("✓ removed the imported history of %s", cli.Line(out.Name))
 }
 
-func printImportedHistory(t *cli.Terminal, p api.PastResponse) {
+func printImportedHistory(t *cli.Terminal, p allapi.PastResponse) {
 	printAudit(t, p.Books)
 	var rows [][]string
 	for _, m := range p.People {

@@ -20,6 +20,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web"
 )
 
@@ -71,14 +72,14 @@ their data under the address from which they installed the app, so choose it onc
 }
 
 // appAddress returns the bylaw with the app's address.
-func appAddress(t *cli.Terminal, ctx context.Context) (api.Clause, error) {
-	all, err := cli.CallRoute(t, ctx, api.BylawsRoute, api.Nothing{})
+func appAddress(t *cli.Terminal, ctx context.Context) (decideapi.Clause, error) {
+	all, err := cli.CallRoute(t, ctx, decideapi.BylawsRoute, api.Nothing{})
 	if err != nil {
-		return api.Clause{}, err
+		return decideapi.Clause{}, err
 	}
-	i := slices.IndexFunc(all.Clauses, func(c api.Clause) bool { return c.Name == member.AppAddress })
+	i := slices.IndexFunc(all.Clauses, func(c decideapi.Clause) bool { return c.Name == member.AppAddress })
 	if i < 0 {
-		return api.Clause{}, reason.New(member.NeedsUpgrade, member.PhoneApp.Since())
+		return decideapi.Clause{}, reason.New(member.NeedsUpgrade, member.PhoneApp.Since())
 	}
 	return all.Clauses[i], nil
 }

@@ -20,6 +20,7 @@ import (
 	"coop/node/service/computer"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 func printNewPhrase(t *cli.Terminal, words string) {
@@ -37,13 +38,13 @@ func phraseCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "words", Short: "Manage your recovery phrase", Aliases: []string{"phrase"},
 	}
-	c.AddCommand(cli.QueryCmd(t, api.WordsRoute, printPhrase, &cobra.Command{
+	c.AddCommand(cli.QueryCmd(t, computerapi.WordsRoute, printPhrase, &cobra.Command{
 		Use: "show", Short: "Show your recovery phrase",
 	}, nil), forgetPhraseCmd(t), sparePhraseCmd(t))
 	return c
 }
 
-func printPhrase(t *cli.Terminal, out api.WordsResponse) { fmt.Fprintln(t.Out, out.Words) }
+func printPhrase(t *cli.Terminal, out computerapi.WordsResponse) { fmt.Fprintln(t.Out, out.Words) }
 
 func sparePhraseCmd(t *cli.Terminal) *cobra.Command {
 	var paper, words string
@@ -57,7 +58,7 @@ Anyone who has the spare phrase can take over your account, which disables your 
 phrase and devices. Keep it safe, in a different place from your recovery phrase.`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if paper == "" {
-				out := api.WordsResponse{Words: start.NewWords(), Asked: []int{}}
+				out := computerapi.WordsResponse{Words: start.NewWords(), Asked: []int{}}
 				return t.PrintResult(out, func() {
 					fmt.Fprintln(t.Out, out.Words)
 					t.Note("  next: write this phrase on paper, then activate it: coop words spare --spare-words -")
@@ -84,13 +85,13 @@ func forgetPhraseCmd(t *cli.Terminal) *cobra.Command {
 		Use: "forget [--yes]", Short: "Remove your recovery phrase from this computer after writing it down",
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			var q api.ForgetWordsRequest
+			var q computerapi.ForgetWordsRequest
 			if !yes {
 				if q.Paper, err = askPhraseWords(t, c.Context()); err != nil {
 					return err
 				}
 			}
-			out, err := cli.CallRoute(t, c.Context(), api.ForgetWordsRoute, q)
+			out, err := cli.CallRoute(t, c.Context(), computerapi.ForgetWordsRoute, q)
 			if err != nil {
 				return err
 			}
@@ -103,7 +104,7 @@ func forgetPhraseCmd(t *cli.Terminal) *cobra.Command {
 
 // askPhraseWords asks the user for some words of the written recovery phrase, and returns them for the node to check.
 func askPhraseWords(t *cli.Terminal, ctx context.Context) (paper string, err error) {
-	words, err := cli.CallRoute(t, ctx, api.WordsRoute, api.Nothing{})
+	words, err := cli.CallRoute(t, ctx, computerapi.WordsRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}

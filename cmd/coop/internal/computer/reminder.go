@@ -14,14 +14,14 @@ import (
 	"coop/node/keys"
 	"coop/node/mail"
 	"coop/node/reminder"
-	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // addReminderCommands adds the commands for reminders outside the app.
 func addReminderCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "reminders", Short: "Get reminders by email or on the desktop"}
 	c.AddCommand(
-		cli.QueryCmd(t, api.RemindersRoute, printReminders,
+		cli.QueryCmd(t, computerapi.RemindersRoute, printReminders,
 			&cobra.Command{Use: "show", Short: "Show your reminder settings"}, nil),
 		remindersSetCmd(t), remindersMailCmd(t),
 	)
@@ -52,19 +52,20 @@ func remindersSetCmd(t *cli.Terminal) *cobra.Command {
 		return &value
 	}
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		q := api.SetRemindersRequest{Email: given("email", email), Quiet: given("quiet-hours", quiet)}
+		q := computerapi.SetRemindersRequest{Email: given("email", email), Quiet: given("quiet-hours", quiet)}
 		if list := given("topics", topics); list != nil {
 			q.Topics = new(strings.Fields(strings.ReplaceAll(*list, ",", " ")))
 		}
 		q.Desktop = cli.IfGiven(c, "desktop", &desktop)
-		return cli.CallAndPrint(t, c.Context(), api.SetRemindersRoute, q, func(out api.RemindersResponse) {
-			printReminders(t, out)
-		})
+		return cli.CallAndPrint(t, c.Context(), computerapi.SetRemindersRoute, q,
+			func(out computerapi.RemindersResponse) {
+				printReminders(t, out)
+			})
 	}
 	return c
 }
 
-func printReminders(t *cli.Terminal, out api.RemindersResponse) {
+func printReminders(t *cli.Terminal, out computerapi.RemindersResponse) {
 	desktop := t.Tr("off")
 	if out.Desktop {
 		desktop = t.Tr("on")

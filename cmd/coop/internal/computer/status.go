@@ -9,21 +9,23 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 )
 
 func statusCmd(t *cli.Terminal) *cobra.Command {
-	var q api.StatusRequest
-	var dismiss api.DismissRequest
+	var q allapi.StatusRequest
+	var dismiss allapi.DismissRequest
 	c := &cobra.Command{
 		Use: "status", Aliases: []string{"todo"}, Short: "Show your balance, tasks and sync status",
 		Args: cli.Args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if c.Flags().Changed("dismiss") {
-				if _, err := cli.CallRoute(t, c.Context(), api.DismissTaskRoute, dismiss); err != nil {
+				if _, err := cli.CallRoute(t, c.Context(), allapi.DismissTaskRoute, dismiss); err != nil {
 					return err
 				}
 			}
-			s, err := cli.CallRoute(t, c.Context(), api.StatusRoute, q)
+			s, err := cli.CallRoute(t, c.Context(), allapi.StatusRoute, q)
 			if err != nil {
 				return err
 			}
@@ -51,7 +53,7 @@ func printLimited[T any](t *cli.Terminal, kind string, all []T, besides int, oth
 	}
 }
 
-func printStatus(t *cli.Terminal, s api.Status) {
+func printStatus(t *cli.Terminal, s allapi.Status) {
 	for _, wrong := range append([]*api.Localized{s.Clock, s.Damage, s.Broken}, s.Bugs...) {
 		if wrong != nil {
 			fmt.Fprintf(t.Out, "! %s\n", cli.Line(wrong.Text))
@@ -84,7 +86,7 @@ func printStatus(t *cli.Terminal, s api.Status) {
 		t.PrintFields("delayed", cli.FormatMessage(d.Why))
 	}
 	printTasks(t, s)
-	printLimited(t, cli.Msg("debt"), s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
+	printLimited(t, cli.Msg("debt"), s.Gone, s.More.Gone, "coop ledger", func(d allapi.Debt) {
 		t.PrintFields("debt", t.Tr("%s owes %s", d.Who.Name, t.Sums(d.Owes)))
 	})
 	printStatusNotices(t, s)
@@ -93,7 +95,7 @@ func printStatus(t *cli.Terminal, s api.Status) {
 }
 
 // printOwnBalances prints the user's balance in each currency, with the confirmed balance if that differs.
-func printOwnBalances(t *cli.Terminal, s api.Status) {
+func printOwnBalances(t *cli.Terminal, s allapi.Status) {
 	for _, b := range s.Balances {
 		available := t.Sum(b.Available, b.Unit)
 		if b.Committed == b.Balance {
@@ -105,7 +107,7 @@ func printOwnBalances(t *cli.Terminal, s api.Status) {
 	}
 	switch {
 	case s.OutOfReach == nil || len(s.Balances) == 0:
-	case slices.ContainsFunc(s.Peers, func(p api.Peer) bool { return p.Live }):
+	case slices.ContainsFunc(s.Peers, func(p computerapi.Peer) bool { return p.Live }):
 		t.PrintFields("offline", t.Tr("%s. A payment above the offline limit first tries to reach them through others",
 			cli.FormatMessage(s.OutOfReach)))
 	default:
@@ -115,7 +117,7 @@ func printOwnBalances(t *cli.Terminal, s api.Status) {
 }
 
 // printStatusNotices prints what needs attention but is not a task.
-func printStatusNotices(t *cli.Terminal, s api.Status) {
+func printStatusNotices(t *cli.Terminal, s allapi.Status) {
 	if s.Notifications > 0 {
 		t.PrintFields("unread", t.Tr(cli.Pluralize(s.Notifications, "%d notification", "%d notifications"),
 			s.Notifications)+"   coop notifications")
@@ -142,7 +144,7 @@ func printStatusNotices(t *cli.Terminal, s api.Status) {
 }
 
 // printOutsiderStatus prints the status of a device that has not joined yet or is no longer in the co-op.
-func printOutsiderStatus(t *cli.Terminal, s api.Status) {
+func printOutsiderStatus(t *cli.Terminal, s allapi.Status) {
 	if s.DeviceName != "" {
 		fmt.Fprintln(t.Out, cli.Line(s.Coop.Name))
 		t.PrintFields("device", s.DeviceName, "you",
@@ -174,7 +176,7 @@ func printOutsiderStatus(t *cli.Terminal, s api.Status) {
 }
 
 // printPending prints how many changes await confirmation, and what the oldest is waiting for.
-func printPending(t *cli.Terminal, s api.Status) {
+func printPending(t *cli.Terminal, s allapi.Status) {
 	if s.Provisional == 0 {
 		return
 	}
@@ -192,7 +194,7 @@ func printPending(t *cli.Terminal, s api.Status) {
 }
 
 // printStatusDetails prints the technical details, if the status includes them.
-func printStatusDetails(t *cli.Terminal, s api.Status) {
+func printStatusDetails(t *cli.Terminal, s allapi.Status) {
 	if s.Full == nil {
 		return
 	}
@@ -214,7 +216,7 @@ func printStatusDetails(t *cli.Terminal, s api.Status) {
 }
 
 // describeSync summarizes the node's connections and sync progress.
-func describeSync(t *cli.Terminal, s api.Status) string {
+func describeSync(t *cli.Terminal, s allapi.Status) string {
 	live := 0
 	equal := 0
 	left := uint64(0)

@@ -6,7 +6,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // checklistSteps says, for each step of the checklist, what to do, why it matters and which command does it.
@@ -84,7 +84,7 @@ var checklistSteps = map[string]struct{ title, why, command string }{
 }
 
 // printChecklist prints the first steps in a new co-op. A step that can be done now comes with its command.
-func printChecklist(t *cli.Terminal, list *api.Checklist, setup api.Setup) {
+func printChecklist(t *cli.Terminal, list *allapi.Checklist, setup allapi.Setup) {
 	if list == nil {
 		return
 	}
@@ -109,6 +109,6 @@ func printChecklist(t *cli.Terminal, list *api.Checklist, setup api.Setup) {
 }
 
 // asksToSavePhrase reports whether the checklist still asks the user to write down the recovery phrase.
-func asksToSavePhrase(list *api.Checklist) bool {
-	return list != nil && slices.Contains(list.Steps, api.Step{Name: service.StepPhrase})
+func asksToSavePhrase(list *allapi.Checklist) bool {
+	return list != nil && slices.Contains(list.Steps, allapi.Step{Name: service.StepPhrase})
 }

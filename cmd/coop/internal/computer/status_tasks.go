@@ -19,7 +19,7 @@ import (
 	membership "coop/node/service/people"
 	"coop/node/service/tellers"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // findTaskFormat returns the format of a kind of task, or the zero format.
@@ -42,25 +42,27 @@ var basicTasks = shared.TaskFormats{
 
 	peers.TaskRemoveDevice:     {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},
 	tellers.TaskReplacedDevice: {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},
-	tellers.TaskReversal: {ListAll: "coop tellers reversals", Command: func(api.Status, api.Task) string {
+	tellers.TaskReversal: {ListAll: "coop tellers reversals", Command: func(allapi.Status, allapi.Task) string {
 		return "coop tellers reversals"
 	}},
-	tellers.TaskMoreTellers:      {Command: commandInHint},
-	computer.TaskMoveSeat:        {Label: cli.Msg("device"), Command: commandInHint},
-	computer.TaskDeletePhrase:    {Command: func(api.Status, api.Task) string { return "coop words forget" }},
-	computer.TaskUpdate:          {Command: func(api.Status, api.Task) string { return "coop --version" }},
-	computer.TaskSignReplacement: {Command: func(api.Status, api.Task) string { return "coop tellers sign FILE" }},
-	computer.TaskSyncFromHome:    {Command: func(api.Status, api.Task) string { return "coop up --from-home" }},
-	computer.TaskPayAgain:        {Command: repeatPaymentCommand("pay")},
-	computer.TaskRequestAgain:    {Command: repeatPaymentCommand("request")},
-	computer.TaskRedo:            {Command: func(api.Status, api.Task) string { return "coop problems" }},
-	books.TaskPayExpense: {Label: cli.Msg("to pay"), Command: func(_ api.Status, task api.Task) string {
+	tellers.TaskMoreTellers:   {Command: commandInHint},
+	computer.TaskMoveSeat:     {Label: cli.Msg("device"), Command: commandInHint},
+	computer.TaskDeletePhrase: {Command: func(allapi.Status, allapi.Task) string { return "coop words forget" }},
+	computer.TaskUpdate:       {Command: func(allapi.Status, allapi.Task) string { return "coop --version" }},
+	computer.TaskSignReplacement: {Command: func(allapi.Status, allapi.Task) string {
+		return "coop tellers sign FILE"
+	}},
+	computer.TaskSyncFromHome: {Command: func(allapi.Status, allapi.Task) string { return "coop up --from-home" }},
+	computer.TaskPayAgain:     {Command: repeatPaymentCommand("pay")},
+	computer.TaskRequestAgain: {Command: repeatPaymentCommand("request")},
+	computer.TaskRedo:         {Command: func(allapi.Status, allapi.Task) string { return "coop problems" }},
+	books.TaskPayExpense: {Label: cli.Msg("to pay"), Command: func(_ allapi.Status, task allapi.Task) string {
 		return fmt.Sprintf("coop ledger instalment %s --line %d", task.Budget.Proposal.Short(), task.Budget.Line)
 	}},
-	books.TaskFinalBalance: {ListAll: "coop ledger", Command: func(_ api.Status, task api.Task) string {
+	books.TaskFinalBalance: {ListAll: "coop ledger", Command: func(_ allapi.Status, task allapi.Task) string {
 		return fmt.Sprintf("coop ledger statement %s --unit %s", task.People[0].ID.Short(), task.Amounts[0].Unit)
 	}},
-	membership.TaskProposeMembers: {Label: cli.Msg("guests"), Command: func(s api.Status, task api.Task) string {
+	membership.TaskProposeMembers: {Label: cli.Msg("guests"), Command: func(s allapi.Status, task allapi.Task) string {
 		if s.Setup.Endorses {
 			return "coop member endorse " + task.People[0].ID.Short()
 		}
@@ -72,10 +74,10 @@ var basicTasks = shared.TaskFormats{
 	}},
 }
 
-func commandInHint(_ api.Status, task api.Task) string { return task.What.Hint }
+func commandInHint(_ allapi.Status, task allapi.Task) string { return task.What.Hint }
 
-func repeatPaymentCommand(verb string) func(api.Status, api.Task) string {
-	return func(_ api.Status, task api.Task) string {
+func repeatPaymentCommand(verb string) func(allapi.Status, allapi.Task) string {
+	return func(_ allapi.Status, task allapi.Task) string {
 		sum := task.Amounts[0]
 		return fmt.Sprintf("coop %s %s %s --unit %s", verb, task.People[0].ID.Short(), sum.Amount, sum.Unit)
 	}
@@ -83,7 +85,7 @@ func repeatPaymentCommand(verb string) func(api.Status, api.Task) string {
 
 // removeDeviceCommand returns the command that removes a task's device. If that device is a teller, the command
 // moves the role to this computer.
-func removeDeviceCommand(s api.Status, task api.Task) string {
+func removeDeviceCommand(s allapi.Status, task allapi.Task) string {
 	if task.Device.Teller && s.Handover != nil {
 		return s.Handover.Text
 	}
@@ -95,7 +97,7 @@ func removeDeviceCommand(s api.Status, task api.Task) string {
 }
 
 // offerDeviceRemoval ends a recovery by naming the user's earlier devices, each with the command that removes it.
-func offerDeviceRemoval(t *cli.Terminal, s api.Status) {
+func offerDeviceRemoval(t *cli.Terminal, s allapi.Status) {
 	for _, task := range s.Tasks {
 		if task.Kind == string(peers.TaskRemoveDevice) {
 			t.Note("! %s", task.What.Text)
@@ -105,7 +107,7 @@ func offerDeviceRemoval(t *cli.Terminal, s api.Status) {
 }
 
 // printTasks prints the user's tasks, each with the command that does it.
-func printTasks(t *cli.Terminal, s api.Status) {
+func printTasks(t *cli.Terminal, s allapi.Status) {
 	for _, group := range s.TaskGroups() {
 		format := findTaskFormat(group.Kind)
 		if format.Label == "" {
@@ -114,7 +116,7 @@ func printTasks(t *cli.Terminal, s api.Status) {
 		if format.Command == nil {
 			format.Command = showSubjectCommand
 		}
-		printLimited(t, format.Label, group.Tasks, group.More, format.ListAll, func(task api.Task) {
+		printLimited(t, format.Label, group.Tasks, group.More, format.ListAll, func(task allapi.Task) {
 			if format.Print != nil {
 				format.Print(t, task)
 				return
@@ -133,7 +135,7 @@ func dismissHint(t *cli.Terminal, key record.ID) string {
 }
 
 // showSubjectCommand returns a task's hint or else the command that shows its subject, or "" if there is neither.
-func showSubjectCommand(_ api.Status, task api.Task) string {
+func showSubjectCommand(_ allapi.Status, task allapi.Task) string {
 	switch {
 	case task.What.Hint != "":
 		return task.What.Hint
@@ -149,7 +151,7 @@ func showSubjectCommand(_ api.Status, task api.Task) string {
 	return ""
 }
 
-func printVoteTask(t *cli.Terminal, task api.Task) {
+func printVoteTask(t *cli.Terminal, task allapi.Task) {
 	p, id := *task.Proposal, task.Proposal.ID.Short()
 	if p.Over {
 		t.PrintFields("vote", fmt.Sprintf("%s  %s   %s (%s)", id, decide.DisplayTitle(p), t.Tr(decide.DeadlinePassed),
@@ -165,7 +167,7 @@ func printVoteTask(t *cli.Terminal, task api.Task) {
 }
 
 // printConfirmTask words a request differently from a payment, because accepting a request spends money.
-func printConfirmTask(t *cli.Terminal, task api.Task) {
+func printConfirmTask(t *cli.Terminal, task allapi.Task) {
 	p, id := task.Payment, task.Payment.ID.Short()
 	if t.OnBehalfOf != "" {
 		answerer := p.To
@@ -183,7 +185,7 @@ func printConfirmTask(t *cli.Terminal, task api.Task) {
 }
 
 // printAdmitTask adds the verification code to a recovery request, because nothing else identifies its sender.
-func printAdmitTask(t *cli.Terminal, task api.Task) {
+func printAdmitTask(t *cli.Terminal, task allapi.Task) {
 	text := task.What.Text
 	if task.Newcomer.Of != nil {
 		text += fmt.Sprintf(": %q", task.Newcomer.Words)
@@ -191,7 +193,7 @@ func printAdmitTask(t *cli.Terminal, task api.Task) {
 	t.PrintFields("approve", strings.TrimSpace(text+"   "+task.What.Hint))
 }
 
-func printSettleTask(t *cli.Terminal, task api.Task) {
+func printSettleTask(t *cli.Terminal, task allapi.Task) {
 	l := task.Listing
 	t.PrintFields("conflict", t.Tr("%q has conflicting edits", l.Title)+"   coop listing show "+l.ID.Short())
 }

@@ -12,6 +12,7 @@ import (
 	"coop/node/start"
 	"coop/node/successor"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -192,7 +193,7 @@ func printSuccession(t *cli.Terminal, p successionPreview) {
 
 // leftBehind counts what a successor does not get from old.
 func leftBehind(t *cli.Terminal, old *start.Old) []api.LeftBehind {
-	return api.Predecessor{State: old.State, Now: t.Now(), Carries: successor.ScopeOf(old.State)}.LeftBehind()
+	return allapi.LeftBehind(api.Predecessor{State: old.State, Now: t.Now(), Carries: successor.ScopeOf(old.State)})
 }
 
 func printLeftBehind(t *cli.Terminal, all []api.LeftBehind) {

@@ -12,11 +12,12 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/tellers"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/words"
 )
 
 func tellersCmd(t *cli.Terminal) *cobra.Command {
-	c := cli.QueryCmd(t, api.TellersRoute, printTellers, &cobra.Command{
+	c := cli.QueryCmd(t, computerapi.TellersRoute, printTellers, &cobra.Command{
 		Use: "tellers", Short: "Show or replace the members who confirm payments and votes",
 		Long: `Tellers are the members whose computers confirm payments and votes. This command shows
 when each was last active, and any past replacements.
@@ -30,7 +31,7 @@ two thirds of the members can use "coop tellers replace".`,
 }
 
 // tellerReachability returns a teller's reachability as a released cell value, or "" if the teller is offline.
-func tellerReachability(s api.Teller) string {
+func tellerReachability(s computerapi.Teller) string {
 	switch {
 	case s.Here || s.Connected:
 		return "here now"
@@ -42,14 +43,14 @@ func tellerReachability(s api.Teller) string {
 
 // lastActive returns the time of a teller's latest record. If there is none, it says so through [cli.Terminal.Cell] or
 // [cli.Terminal.Word].
-func lastActive(t *cli.Terminal, s api.Teller, word func(string) string) string {
+func lastActive(t *cli.Terminal, s computerapi.Teller, word func(string) string) string {
 	if s.Wrote == nil {
 		return word("nothing of theirs is here")
 	}
 	return t.When(*s.Wrote)
 }
 
-func printTellers(t *cli.Terminal, out api.TellersResponse) {
+func printTellers(t *cli.Terminal, out computerapi.TellersResponse) {
 	var rows [][]string
 	for _, s := range out.Tellers {
 		rows = append(rows, []string{
@@ -76,7 +77,7 @@ func printTellers(t *cli.Terminal, out api.TellersResponse) {
 }
 
 // describeReplacement describes a teller replacement.
-func describeReplacement(t *cli.Terminal, r api.ForcedChange) string {
+func describeReplacement(t *cli.Terminal, r computerapi.ForcedChange) string {
 	text := t.Tr("the tellers were replaced with %s, signed by %s", formatTellers(r.Tellers), cli.JoinNames(r.Signed))
 	if n := len(r.Took); n > 0 {
 		text += ". " + t.Tr(cli.Pluralize(n, "%d confirmed change had to be confirmed again",
@@ -130,7 +131,7 @@ takes effect as soon as enough have signed.
 					"run `coop up`, wait a minute and try again. If you are sure they are gone, add --force",
 					"Coop is not running, so it cannot check whether the tellers are reachable")
 			}
-			return signReplacement(t, c.Context(), a[0], api.ReplaceTellersRoute, in)
+			return signReplacement(t, c.Context(), a[0], computerapi.ReplaceTellersRoute, in)
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "sign the replacement")
@@ -153,15 +154,16 @@ takes effect as soon as enough members have signed.
 				return err
 			}
 			if yes {
-				return signReplacement(t, c.Context(), a[0], api.SignReseatRoute, in)
+				return signReplacement(t, c.Context(), a[0], computerapi.SignReseatRoute, in)
 			}
 			in.Look = true
-			return cli.CallAndPrint(t, c.Context(), api.SignReseatRoute, in, func(out api.ReseatResponse) {
-				t.PrintFields("tellers", formatTellers(out.Tellers), "signed", cli.JoinNames(out.Signed),
-					"not yet", cli.JoinNames(out.Missing),
-					"needs", t.Tr(cli.Pluralize(out.Needs, "%d signature", "%d signatures"), out.Needs))
-				t.Note("  a signature cannot be withdrawn. To sign: coop tellers sign %s --yes", a[0])
-			})
+			return cli.CallAndPrint(t, c.Context(), computerapi.SignReseatRoute, in,
+				func(out computerapi.ReseatResponse) {
+					t.PrintFields("tellers", formatTellers(out.Tellers), "signed", cli.JoinNames(out.Signed),
+						"not yet", cli.JoinNames(out.Missing),
+						"needs", t.Tr(cli.Pluralize(out.Needs, "%d signature", "%d signatures"), out.Needs))
+					t.Note("  a signature cannot be withdrawn. To sign: coop tellers sign %s --yes", a[0])
+				})
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "sign the replacement")
@@ -177,9 +179,9 @@ func againFlag(c *cobra.Command, again *bool) {
 // signReplacement has the node sign a teller replacement, and writes the result to path atomically. It signs nothing if
 // the file cannot be created, because that signature could not be passed on.
 func signReplacement[Q any](
-	t *cli.Terminal, ctx context.Context, path string, r api.Route[Q, api.ReseatResponse], q Q,
+	t *cli.Terminal, ctx context.Context, path string, r api.Route[Q, computerapi.ReseatResponse], q Q,
 ) error {
-	var out api.ReseatResponse
+	var out computerapi.ReseatResponse
 	err := cli.ReplaceAtomically(path, func(to io.Writer) (err error) {
 		if out, err = cli.CallRoute(t, ctx, r, q); err == nil {
 			_, err = to.Write(out.File)
@@ -196,7 +198,7 @@ func signReplacement[Q any](
 }
 
 // reportSignatures reports how many signatures a teller replacement has, or that it is complete.
-func reportSignatures(t *cli.Terminal, path string, out api.ReseatResponse) {
+func reportSignatures(t *cli.Terminal, path string, out computerapi.ReseatResponse) {
 	if out.ID != nil {
 		t.Note("✓ enough members have signed. The tellers are now %s", formatTellers(out.Tellers))
 		return

@@ -9,10 +9,11 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 func tellersReversalsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.ReversalsRoute, printReversals, &cobra.Command{
+	return cli.QueryCmd(t, computerapi.ReversalsRoute, printReversals, &cobra.Command{
 		Use: "reversals", Short: "Show payments and decisions that lost their confirmation",
 	}, nil)
 }
@@ -23,7 +24,7 @@ func tellersRepeatCmd(t *cli.Terminal) *cobra.Command {
 	}, func(cmd *decide.RepeatProposal, in *cli.Inputs) { in.Required(&cmd.ID) }, "proposed again", "coop vote ID yes")
 }
 
-func printReversals(t *cli.Terminal, out api.ReversalsResponse) {
+func printReversals(t *cli.Terminal, out computerapi.ReversalsResponse) {
 	if len(out.Reversals) == 0 {
 		t.Note("  nothing that was confirmed on this computer has been undone")
 	}
@@ -53,7 +54,7 @@ func printReversals(t *cli.Terminal, out api.ReversalsResponse) {
 	}
 }
 
-func printReverted(t *cli.Terminal, r api.RevertedRecord) {
+func printReverted(t *cli.Terminal, r computerapi.RevertedRecord) {
 	text := r.What.Text
 	if r.Why != nil {
 		text += " (" + r.Why.Text + ")"

@@ -8,10 +8,11 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 func troubleCmd(t *cli.Terminal) *cobra.Command {
-	c := cli.ListCmd(t, api.TroublesRoute, printTroubles, &cobra.Command{
+	c := cli.ListCmd(t, computerapi.TroublesRoute, printTroubles, &cobra.Command{
 		Use: "trouble", Short: "List conflicts and rule violations", Aliases: []string{"problems"},
 		Long: `Lists problems such as devices that sent conflicting records, payments that exceeded a
 credit limit, contradictory votes, overused invitations and failed consistency checks. Many
@@ -19,7 +20,7 @@ happen by accident when people work offline. Harmless ones are listed separately
 
 For an explanation and the signed records, use "coop trouble show ID".`,
 	}, nil)
-	c.AddCommand(cli.QueryCmd(t, api.TroubleRoute, printTrouble, &cobra.Command{
+	c.AddCommand(cli.QueryCmd(t, computerapi.TroubleRoute, printTrouble, &cobra.Command{
 		Use: "show ID", Short: "Explain a problem and show its signed records",
 		Long: `Shows what happened, what it means and what to do. With --json, the output includes the
 signed records in base64, so that anyone can check the signatures.`,
@@ -28,9 +29,9 @@ signed records in base64, so that anyone can check the signatures.`,
 }
 
 // printTroubles prints the reports. A terminal gets the harmless ones in a second table, and a pipe gets one list.
-func printTroubles(t *cli.Terminal, out api.TroublesResponse) {
+func printTroubles(t *cli.Terminal, out computerapi.TroublesResponse) {
 	out = cli.Limited(t, out)
-	var listed, harmless []api.Trouble
+	var listed, harmless []computerapi.Trouble
 	for _, r := range out.Troubles {
 		if r.Harmless && t.ForPerson() {
 			harmless = append(harmless, r)
@@ -60,7 +61,7 @@ func printTroubles(t *cli.Terminal, out api.TroublesResponse) {
 	}
 }
 
-func printTroubleTable(t *cli.Terminal, reports []api.Trouble) {
+func printTroubleTable(t *cli.Terminal, reports []computerapi.Trouble) {
 	var rows [][]string
 	for _, r := range reports {
 		what := cli.Line(r.What.Text)
@@ -75,7 +76,7 @@ func printTroubleTable(t *cli.Terminal, reports []api.Trouble) {
 	}
 }
 
-func printTrouble(t *cli.Terminal, r api.Trouble) {
+func printTrouble(t *cli.Terminal, r computerapi.Trouble) {
 	fmt.Fprintln(t.Out, cli.Line(r.What.Text))
 	if r.Device != "" {
 		t.PrintFields("by", deviceWithOwner(t, r.Member, r.Device),
@@ -110,7 +111,7 @@ func deviceWithOwner(t *cli.Terminal, who *api.Who, device string) string {
 }
 
 // describeOutcome says whether the rules accepted a record.
-func describeOutcome(t *cli.Terminal, s api.Signed) string {
+func describeOutcome(t *cli.Terminal, s computerapi.Signed) string {
 	if s.Problem != nil {
 		return t.Tr("rejected: %s", s.Problem.Text)
 	}
@@ -118,7 +119,7 @@ func describeOutcome(t *cli.Terminal, s api.Signed) string {
 }
 
 // printSignedRecord prints a record with the key and the signature needed to check it.
-func printSignedRecord(t *cli.Terminal, s api.Signed) {
+func printSignedRecord(t *cli.Terminal, s computerapi.Signed) {
 	status, result := t.Word("pending"), describeOutcome(t, s)
 	switch {
 	case !s.Held:

@@ -15,6 +15,8 @@ import (
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/words"
 )
 
@@ -193,7 +195,7 @@ func startInGroup(t *cli.Terminal, ctx context.Context, g *host.Group, dir strin
 	if err != nil {
 		return out, err
 	}
-	peers, err := api.Call(ctx, api.Dial(keys.Socket(dir)), api.PeersRoute, api.Nothing{})
+	peers, err := api.Call(ctx, api.Dial(keys.Socket(dir)), computerapi.PeersRoute, api.Nothing{})
 	out.Addrs = peers.Addrs
 	return out, err
 }
@@ -255,8 +257,8 @@ func serve(t *cli.Terminal, ctx context.Context, dir string, f networkFlags, dur
 	return during(newRunningNode(t, i))
 }
 
-func (s *runningNode) status() (api.Status, error) {
-	return api.Call(s.Context(), s.client, api.StatusRoute, api.StatusRequest{})
+func (s *runningNode) status() (allapi.Status, error) {
+	return api.Call(s.Context(), s.client, allapi.StatusRoute, allapi.StatusRequest{})
 }
 
 // maintain runs until the node stops. It reports whatever keeps this computer from
@@ -284,7 +286,7 @@ func maintain(t *cli.Terminal, s *runningNode) {
 }
 
 // obstacle returns what keeps a computer from taking part, or nil.
-func obstacle(t *cli.Terminal, s api.Status) *api.Localized {
+func obstacle(t *cli.Terminal, s allapi.Status) *api.Localized {
 	switch {
 	case s.Broken != nil:
 		return s.Broken

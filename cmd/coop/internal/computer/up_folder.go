@@ -8,6 +8,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // folderFlag adds --folder to a command that runs one data folder.
@@ -31,18 +32,20 @@ func (f *networkFlags) readFolder(c *cobra.Command) error {
 
 // setFolder changes the shared folder of a running node.
 func setFolder(t *cli.Terminal, c *cobra.Command, dir string) error {
-	return cli.CallAndPrint(t, c.Context(), api.SetFolderRoute, api.SetFolderRequest{Path: dir}, func(api.Nothing) {
-		if dir == "" {
-			t.Note("✓ Coop is already running, and no longer syncs through a folder")
-		} else {
-			t.Note("✓ Coop is already running, and now syncs through the folder %s", dir)
-		}
-	})
+	return cli.CallAndPrint(t, c.Context(), computerapi.SetFolderRoute, computerapi.SetFolderRequest{Path: dir},
+		func(api.Nothing) {
+			if dir == "" {
+				t.Note("✓ Coop is already running, and no longer syncs through a folder")
+			} else {
+				t.Note("✓ Coop is already running, and now syncs through the folder %s", dir)
+			}
+		})
 }
 
 // noteFolder names the shared folder, which the command may not have given.
 func noteFolder(t *cli.Terminal, s *runningNode) {
-	if folder, err := api.Call(s.Context(), s.client, api.FolderRoute, api.Nothing{}); err == nil && folder.Path != "" {
+	folder, err := api.Call(s.Context(), s.client, computerapi.FolderRoute, api.Nothing{})
+	if err == nil && folder.Path != "" {
 		t.Note("  syncing through the folder %s", folder.Path)
 	}
 }

@@ -18,7 +18,7 @@ import (
 	"coop/node/store"
 	"coop/node/store/format0"
 	"coop/node/successor"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 const upgradeLong = `Upgrades a data folder from Coop 0.1. The old folder is not changed. The
@@ -132,7 +132,7 @@ func continueUpgrade(
 	if !keys.Taken(dir) {
 		return nil, reason.New(host.NoCoop, dir)
 	}
-	status, err := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
+	status, err := cli.CallRoute(t, ctx, allapi.StatusRoute, allapi.StatusRequest{})
 	if err != nil {
 		return nil, err
 	}
@@ -157,7 +157,7 @@ func continueUpgrade(
 	return left, err
 }
 
-func useAnotherCode(t *cli.Terminal, ctx context.Context, dir string, status api.Status, code string) error {
+func useAnotherCode(t *cli.Terminal, ctx context.Context, dir string, status allapi.Status, code string) error {
 	if status.Joined {
 		invite, err := member.ParseInvite(code)
 		if err == nil && invite.Coop != status.Coop.ID {

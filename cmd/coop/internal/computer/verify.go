@@ -17,6 +17,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/files"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -36,7 +37,7 @@ signed by more dishonest tellers than the report allows for.`,
 				return cli.UsageError("%v", err)
 			}
 			defer files.Unmap(file)
-			out, err := api.Examine(file)
+			out, err := allapi.Examine(file)
 			if reason.Is(err, "evidence/other-version") || reason.Is(err, "evidence/unreadable") {
 				return err
 			}
@@ -61,7 +62,7 @@ func readAuditFile(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := api.Examine(head); reason.Is(err, "evidence/none") || reason.Is(err, "evidence/other-version") {
+	if _, err := allapi.Examine(head); reason.Is(err, "evidence/none") || reason.Is(err, "evidence/other-version") {
 		return head, nil
 	}
 	if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
@@ -105,7 +106,7 @@ func forkedDevices(t *cli.Terminal, all []api.Seat) string {
 	return strings.Join(out, ", ")
 }
 
-func printAudit(t *cli.Terminal, a api.Audited) {
+func printAudit(t *cli.Terminal, a allapi.Audited) {
 	fmt.Fprintf(t.Out, "%s\n", cli.Line(a.Name))
 	t.PrintFields("co-op", a.Coop.String(),
 		"records", t.Tr("%d with valid signatures, %d confirmed", a.Records, a.Committed),
@@ -136,7 +137,7 @@ func printAudit(t *cli.Terminal, a api.Audited) {
 	}
 }
 
-func printVerification(t *cli.Terminal, a api.Audited) {
+func printVerification(t *cli.Terminal, a allapi.Audited) {
 	printAudit(t, a)
 	if a.Incomplete != nil {
 		return

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // addBoardCommands adds the commands for boards and committees.
@@ -21,17 +21,17 @@ powers are all, none, or kinds of change joined by +.`,
 coop proposal open --title Roof --board Board --effect 'budget:Bo,200 euro,roof'`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.BoardsRoute, printBoards, &cobra.Command{
+		cli.ListCmd(t, decideapi.BoardsRoute, printBoards, &cobra.Command{
 			Use: "list", Short: "List the boards with their members and limits",
 		}, nil),
-		cli.ListCmd(t, api.BoardDecisionsRoute, printBoardDecisions, &cobra.Command{
+		cli.ListCmd(t, decideapi.BoardDecisionsRoute, printBoardDecisions, &cobra.Command{
 			Use: "decisions BOARD", Short: "List a board's proposals, latest first",
-		}, func(q *api.BoardDecisionsRequest, in *cli.Inputs) { in.Words(&q.Board, 1) }),
+		}, func(q *decideapi.BoardDecisionsRequest, in *cli.Inputs) { in.Words(&q.Board, 1) }),
 	)
 	root.AddCommand(c)
 }
 
-func printBoards(t *cli.Terminal, out api.BoardsResponse) {
+func printBoards(t *cli.Terminal, out decideapi.BoardsResponse) {
 	var rows [][]string
 	for _, b := range out.Boards {
 		var roles []string
@@ -46,7 +46,7 @@ func printBoards(t *cli.Terminal, out api.BoardsResponse) {
 	t.PrintTable([]string{"NAME", "SEATS", "LIMIT", "LEFT", "TOTAL", "CURRENCY", "ROLES", "MEMBERS", "POWERS"}, rows)
 }
 
-func printBoardDecisions(t *cli.Terminal, out api.ProposalsResponse) {
+func printBoardDecisions(t *cli.Terminal, out decideapi.ProposalsResponse) {
 	var rows [][]string
 	for _, p := range out.Proposals {
 		rows = append(rows, []string{

@@ -5,11 +5,11 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func bylawsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.BylawsRoute, printBylaws, &cobra.Command{
+	return cli.QueryCmd(t, decideapi.BylawsRoute, printBylaws, &cobra.Command{
 		Use: "bylaws", Short: "Show the co-op's bylaws and currencies",
 		Long: `Shows each bylaw with its value, its default and the decision that last changed it.
 Changing a bylaw requires a proposal.`,
@@ -18,7 +18,7 @@ coop proposal open --title "Raise the quorum" --effect bylaw:quorum=40`,
 	}, nil)
 }
 
-func printBylaws(t *cli.Terminal, out api.BylawsResponse) {
+func printBylaws(t *cli.Terminal, out decideapi.BylawsResponse) {
 	var rows [][]string
 	var waits cli.PendingRows
 	for _, c := range out.Clauses {

@@ -2,11 +2,11 @@ package decide
 
 import (
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // printHearing warns if the response of the accused is no longer what the voters saw.
-func printHearing(t *cli.Terminal, h *api.Hearing) {
+func printHearing(t *cli.Terminal, h *decideapi.Hearing) {
 	if h == nil {
 		return
 	}

@@ -14,6 +14,8 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/decideapi"
 )
 
 // addMeetingCommands adds the commands for meetings and outcomes.
@@ -21,13 +23,13 @@ func addMeetingCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "meeting", Short: "Call meetings, record attendance and sign minutes"}
 	c.AddCommand(
 		meetingCallCmd(t),
-		cli.ListCmd(t, api.MeetingsRoute, printMeetings, &cobra.Command{
+		cli.ListCmd(t, decideapi.MeetingsRoute, printMeetings, &cobra.Command{
 			Use: "list", Short: "List meetings",
-		}, func(q *api.MeetingsRequest, in *cli.Inputs) {
+		}, func(q *decideapi.MeetingsRequest, in *cli.Inputs) {
 			in.StringVar(&q.Search, "search", "", "words in the title, agenda or minutes")
 		}),
 		ballotPaperCmd(t), proxyFormCmd(t),
-		cli.QueryCmd(t, api.MeetingRoute, printMeeting, &cobra.Command{
+		cli.QueryCmd(t, decideapi.MeetingRoute, printMeeting, &cobra.Command{
 			Use: "show ID", Short: "Show a meeting with its agenda and minutes",
 		}, cli.BindID),
 		meetingAttendCmd(t), meetingWriteCmd(t), meetingSignCmd(t), meetingAppointCmd(t),
@@ -125,7 +127,7 @@ func meetingCorrectCmd(t *cli.Terminal) *cobra.Command {
 	}, "correction signed")
 }
 
-func printMeetings(t *cli.Terminal, out api.MeetingsResponse) {
+func printMeetings(t *cli.Terminal, out decideapi.MeetingsResponse) {
 	var rows [][]string
 	for _, m := range out.Meetings {
 		rows = append(rows, []string{
@@ -139,14 +141,14 @@ func meetingTime(t *cli.Terminal, at time.Time) string {
 	return t.PipedOr(at.Format(time.RFC3339), at.Local().Format("2006-01-02 15:04"))
 }
 
-func meetingStatus(t *cli.Terminal, m api.MeetingSummary) string {
+func meetingStatus(t *cli.Terminal, m decideapi.MeetingSummary) string {
 	return t.PipedOr(m.Status, map[string]string{
 		"upcoming": t.Word("upcoming"), "unsigned": t.Tr("minutes not signed yet"), "signed": t.Tr("minutes signed"),
 		"cancelled": t.Tr("meeting cancelled"),
 	}[m.Status])
 }
 
-func printMeeting(t *cli.Terminal, m api.Meeting) {
+func printMeeting(t *cli.Terminal, m decideapi.Meeting) {
 	fmt.Fprintln(t.Out, cli.Line(m.Title))
 	t.PrintFields("status", meetingStatus(t, m.MeetingSummary), "starts", meetingTime(t, m.Start),
 		"location", cli.Line(m.Place), "board", cli.Line(m.Board), "chair", m.Chair.Name, "secretary", m.Secretary.Name,
@@ -197,7 +199,7 @@ func exportMinutesCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "minutes ID FILE", Short: "Save the minutes of a meeting as Markdown", Args: cli.Args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
-			m, err := cli.CallRoute(t, c.Context(), api.MeetingMinutesRoute, api.IDRequest{ID: a[0]})
+			m, err := cli.CallRoute(t, c.Context(), decideapi.MeetingMinutesRoute, api.IDRequest{ID: a[0]})
 			if err == nil && evidence != "" {
 				err = saveMeetingEvidence(t, c.Context(), m, evidence)
 			}
@@ -211,9 +213,9 @@ func exportMinutesCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func saveMeetingEvidence(t *cli.Terminal, ctx context.Context, m api.MeetingMinutes, path string) error {
-	e, err := cli.CallRoute(t, ctx, api.MeetingEvidenceRoute,
-		api.MeetingEvidenceRequest{ID: m.Meeting.ID.String(), Records: m.Records})
+func saveMeetingEvidence(t *cli.Terminal, ctx context.Context, m decideapi.MeetingMinutes, path string) error {
+	e, err := cli.CallRoute(t, ctx, decideapi.MeetingEvidenceRoute,
+		decideapi.MeetingEvidenceRequest{ID: m.Meeting.ID.String(), Records: m.Records})
 	if err != nil {
 		return err
 	}
@@ -228,7 +230,7 @@ func exportICalCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "ical FILE", Short: "Save meetings and deadlines for a calendar app", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			out, err := cli.CallRoute(t, c.Context(), api.ICalRoute, api.Nothing{})
+			out, err := cli.CallRoute(t, c.Context(), allapi.ICalRoute, api.Nothing{})
 			if err != nil {
 				return err
 			}

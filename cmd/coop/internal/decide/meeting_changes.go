@@ -3,12 +3,12 @@ package decide
 import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // noteChangesSinceSigning prints how a meeting's minutes differ from those that its officers have signed, and reports
 // whether they do.
-func noteChangesSinceSigning(t *cli.Terminal, m api.Meeting) (changed bool) {
+func noteChangesSinceSigning(t *cli.Terminal, m decideapi.Meeting) (changed bool) {
 	for _, s := range m.Signatures {
 		if s.Since == nil || len(s.Since.Text)+len(s.Since.Added)+len(s.Since.Removed) == 0 {
 			continue

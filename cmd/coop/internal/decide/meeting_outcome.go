@@ -8,16 +8,16 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func outcomeCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "outcome", Short: "Follow how decisions are carried out"}
 	c.AddCommand(
-		cli.ListCmd(t, api.OutcomesRoute, printOutcomes, &cobra.Command{
+		cli.ListCmd(t, decideapi.OutcomesRoute, printOutcomes, &cobra.Command{
 			Use: "list", Short: "List the decisions that have a task or a report",
 		}, nil),
-		cli.QueryCmd(t, api.OutcomeRoute, printOutcome, &cobra.Command{
+		cli.QueryCmd(t, decideapi.OutcomeRoute, printOutcome, &cobra.Command{
 			Use: "show ID", Short: "Show the progress reports on a decision",
 		}, cli.BindID),
 		outcomeReportCmd(t),
@@ -32,7 +32,7 @@ func outcomeState(t *cli.Terminal, state string) string {
 	}[state])
 }
 
-func printOutcomes(t *cli.Terminal, out api.OutcomesResponse) {
+func printOutcomes(t *cli.Terminal, out decideapi.OutcomesResponse) {
 	var rows [][]string
 	for _, o := range out.Outcomes {
 		rows = append(rows, []string{
@@ -43,7 +43,7 @@ func printOutcomes(t *cli.Terminal, out api.OutcomesResponse) {
 	t.PrintTable([]string{"ID", "TITLE", "RESPONSIBLE", "STATUS", "PROGRESS", "NEXT REVIEW"}, rows)
 }
 
-func printOutcome(t *cli.Terminal, o api.Outcome) {
+func printOutcome(t *cli.Terminal, o decideapi.Outcome) {
 	fmt.Fprintln(t.Out, cli.Line(o.Title))
 	for _, task := range o.Tasks {
 		t.PrintFields("to do", task.Text)

@@ -9,6 +9,7 @@ import (
 	"coop/node/format/charset"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // maxPapersBytes bounds a BLT file with a meeting's ballot papers.
@@ -19,7 +20,7 @@ func addRoomCommands(t *cli.Terminal, root *cobra.Command) {
 	cli.MustFind(root, "meeting").AddCommand(
 		meetingMoveCmd(t), meetingAmendCmd(t), meetingNominateCmd(t), meetingProxyVoteCmd(t), meetingRollCmd(t),
 		meetingCountCmd(t), meetingPostponeCmd(t),
-		cli.QueryCmd(t, api.MeetingNoticeRoute, printNotice, &cobra.Command{
+		cli.QueryCmd(t, decideapi.MeetingNoticeRoute, printNotice, &cobra.Command{
 			Use: "notice ID", Short: "Print the notice of a meeting",
 		}, cli.BindID),
 		meetingConcludeCmd(t),
@@ -134,7 +135,7 @@ func meetingCountCmd(t *cli.Terminal) *cobra.Command {
 		if err := t.Sign(ctx, cmd, "count signed"); err != nil {
 			return err
 		}
-		if p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: cmd.Proposal}); err == nil &&
+		if p, err := cli.CallRoute(t, ctx, decideapi.ProposalRoute, api.IDRequest{ID: cmd.Proposal}); err == nil &&
 			!t.JSON && !t.Quiet {
 			noteDeclared(t, p.Item)
 		}

@@ -10,6 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // The commands in this file take a step that cannot be undone, so they first show what it would do.
@@ -30,8 +31,8 @@ func (f *finalStep) confirm(question string) error {
 }
 
 // previewItem prints an item and its votes so far. If it cannot be read, signing gives the reason.
-func (f *finalStep) previewItem(ctx context.Context, id string) (p api.Proposal, ok bool) {
-	p, err := cli.CallRoute(f.Terminal, ctx, api.ProposalRoute, api.IDRequest{ID: id})
+func (f *finalStep) previewItem(ctx context.Context, id string) (p decideapi.Proposal, ok bool) {
+	p, err := cli.CallRoute(f.Terminal, ctx, decideapi.ProposalRoute, api.IDRequest{ID: id})
 	if err != nil || p.Item == nil || p.Item.Stage != "waiting" {
 		return p, false
 	}
@@ -43,7 +44,7 @@ func (f *finalStep) previewItem(ctx context.Context, id string) (p api.Proposal,
 }
 
 // previewLapses prints the items that lapse when a meeting ends, and reports whether there are any.
-func (f *finalStep) previewLapses(m api.Meeting) (any bool) {
+func (f *finalStep) previewLapses(m decideapi.Meeting) (any bool) {
 	for _, p := range m.Polls {
 		if p.Item != nil && p.Item.Lapses {
 			f.Note("! %q is not concluded and would lapse: %s", DisplayTitle(p), describeTally(f.Terminal, p))
@@ -91,7 +92,7 @@ coop meeting conclude 5k2mq7xa Ana=yes Bo=yes Cy=no --note "Cy=It costs too much
 	})
 }
 
-func previewConclusion(t *cli.Terminal, item *api.AgendaItem, votes []string) {
+func previewConclusion(t *cli.Terminal, item *decideapi.AgendaItem, votes []string) {
 	if len(votes) == 0 {
 		for _, v := range item.VotesWaiting {
 			if v.Director != nil {
@@ -164,7 +165,7 @@ func meetingCancelCmd(t *cli.Terminal) *cobra.Command {
 		in.Required(&cmd.Meeting)
 		cli.YesFlag(in.Cmd, &f.yes)
 	}, func(ctx context.Context, cmd decide.CancelMeeting) error {
-		m, err := cli.CallRoute(t, ctx, api.MeetingRoute, api.IDRequest{ID: cmd.Meeting})
+		m, err := cli.CallRoute(t, ctx, decideapi.MeetingRoute, api.IDRequest{ID: cmd.Meeting})
 		if err == nil && f.previewLapses(m) {
 			if err := f.confirm(cli.Msg("Cancel the meeting?")); err != nil {
 				return err
@@ -177,7 +178,7 @@ func meetingCancelCmd(t *cli.Terminal) *cobra.Command {
 // confirmMinutes shows what has changed since an earlier signature, and what final minutes would leave out. If the
 // meeting cannot be read, signing gives the reason.
 func (f *finalStep) confirmMinutes(ctx context.Context, id string) error {
-	m, err := cli.CallRoute(f.Terminal, ctx, api.MeetingRoute, api.IDRequest{ID: id})
+	m, err := cli.CallRoute(f.Terminal, ctx, decideapi.MeetingRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return nil
 	}

@@ -9,10 +9,11 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // printAgendaItem prints what a meeting has done with a proposal. The item may be nil.
-func printAgendaItem(t *cli.Terminal, i *api.AgendaItem) {
+func printAgendaItem(t *cli.Terminal, i *decideapi.AgendaItem) {
 	if i == nil {
 		return
 	}
@@ -38,7 +39,7 @@ func printAgendaItem(t *cli.Terminal, i *api.AgendaItem) {
 	}
 }
 
-func printItemWarnings(t *cli.Terminal, i *api.AgendaItem) {
+func printItemWarnings(t *cli.Terminal, i *decideapi.AgendaItem) {
 	if i.Amends != nil {
 		t.Note("  this is a vote on an amendment to %q", i.Amends.Title)
 	}
@@ -49,14 +50,14 @@ func printItemWarnings(t *cli.Terminal, i *api.AgendaItem) {
 
 // warnOfFewScrutineers tells the author of an item if too few scrutineers could count it, while there is time to act.
 func warnOfFewScrutineers(t *cli.Terminal, ctx context.Context, item record.ID) {
-	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: item.String()})
+	p, err := cli.CallRoute(t, ctx, decideapi.ProposalRoute, api.IDRequest{ID: item.String()})
 	if err == nil && p.Item != nil && p.Item.AppOnly != nil && p.Item.AppOnly.Code == "room/scrutineers-concerned" {
 		t.Note("! %s", cli.FormatMessage(p.Item.AppOnly))
 	}
 }
 
 // noteDeclared tells a scrutineer what they have just declared.
-func noteDeclared(t *cli.Terminal, i *api.AgendaItem) {
+func noteDeclared(t *cli.Terminal, i *decideapi.AgendaItem) {
 	count := i.Count
 	if n := len(i.CountsWaiting); n > 0 {
 		count = &i.CountsWaiting[n-1]
@@ -75,7 +76,7 @@ func noteDeclared(t *cli.Terminal, i *api.AgendaItem) {
 	}
 }
 
-func printRoomCount(t *cli.Terminal, count api.RoomCount) {
+func printRoomCount(t *cli.Terminal, count decideapi.RoomCount) {
 	t.PrintFields("declared", cli.FormatMessage(count.Declares), "wording", cli.Line(count.Wording))
 	for _, total := range count.FromApp {
 		t.PrintFields("in the app", fmt.Sprint(total.Votes, " × ", cli.Line(total.Label)))
@@ -103,7 +104,7 @@ func printRoomCount(t *cli.Terminal, count api.RoomCount) {
 }
 
 // printItemProgress prints an item's result, and warns of a count that final minutes would discard. It ignores nil.
-func printItemProgress(t *cli.Terminal, i *api.AgendaItem) {
+func printItemProgress(t *cli.Terminal, i *decideapi.AgendaItem) {
 	if i == nil {
 		return
 	}
@@ -116,7 +117,7 @@ func printItemProgress(t *cli.Terminal, i *api.AgendaItem) {
 }
 
 // warnOfWaitingCounts names the proposals with a count that final minutes would discard.
-func warnOfWaitingCounts(t *cli.Terminal, m api.Meeting) (warned bool) {
+func warnOfWaitingCounts(t *cli.Terminal, m decideapi.Meeting) (warned bool) {
 	for _, p := range m.Polls {
 		if p.Item != nil && len(p.Item.CountsWaiting) > 0 {
 			t.Note("! a count of %q needs a second signature before the minutes are final", DisplayTitle(p))
@@ -127,7 +128,7 @@ func warnOfWaitingCounts(t *cli.Terminal, m api.Meeting) (warned bool) {
 }
 
 // printRoom prints a meeting's quorum, and the attendance lists that need a second signature.
-func printRoom(t *cli.Terminal, m api.Meeting) {
+func printRoom(t *cli.Terminal, m decideapi.Meeting) {
 	if m.List != nil && m.List.Quorum != nil {
 		m.Quorum = m.List.Quorum
 	}
@@ -149,18 +150,18 @@ func printRoom(t *cli.Terminal, m api.Meeting) {
 }
 
 // PrintMinutes prints the minutes of a meeting.
-func PrintMinutes(t *cli.Terminal, m api.MeetingMinutes) {
+func PrintMinutes(t *cli.Terminal, m decideapi.MeetingMinutes) {
 	fmt.Fprintf(t.Out, "%s\n%s.\n", cli.Line(m.Heading), cli.Line(m.Notice))
 	printMinutesParts(t, slices.Concat(m.Parts, m.Addenda))
 }
 
-func printNotice(t *cli.Terminal, n api.MeetingNotice) {
+func printNotice(t *cli.Terminal, n decideapi.MeetingNotice) {
 	fmt.Fprintln(t.Out, cli.Line(n.Heading))
 	printMinutesParts(t, n.Announced)
 }
 
 // printMinutesParts quotes what members wrote, so that it cannot pass for a result.
-func printMinutesParts(t *cli.Terminal, parts []api.MinutesPart) {
+func printMinutesParts(t *cli.Terminal, parts []decideapi.MinutesPart) {
 	for _, p := range parts {
 		fmt.Fprintln(t.Out)
 		if p.Heading != "" {

@@ -12,6 +12,7 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // addPollCommands adds the commands for polls.
@@ -19,7 +20,7 @@ func addPollCommands(t *cli.Terminal, root *cobra.Command) {
 	root.AddCommand(tallyCmd(t), amendmentCmd(t), proxyCmd(t), electionCmd(t), discussionCmd(t))
 	cli.MustFind(root, "proposal").AddCommand(append(manageCmds(t), pollTemplateCmd(t))...)
 	cli.MustFind(root, "proposal").AddCommand(secretCmds(t)...)
-	cli.MustFind(root, "proposal").AddCommand(cli.ListCmd(t, api.PollTypesRoute, printPollTypes, &cobra.Command{
+	cli.MustFind(root, "proposal").AddCommand(cli.ListCmd(t, decideapi.PollTypesRoute, printPollTypes, &cobra.Command{
 		Use: "types", Short: "List the types of poll",
 	}, nil))
 	cli.MustFind(root, "export").AddCommand(exportBallotsCmd(t), exportBeleniosCmd(t))
@@ -66,7 +67,7 @@ func warnOfPastOptions(t *cli.Terminal, ctx context.Context, poll record.ID) err
 	if t.Quiet || t.JSON {
 		return nil
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: poll.String()})
+	p, err := cli.CallRoute(t, ctx, decideapi.ProposalRoute, api.IDRequest{ID: poll.String()})
 	if err != nil {
 		return err
 	}
@@ -78,7 +79,7 @@ func warnOfPastOptions(t *cli.Terminal, ctx context.Context, poll record.ID) err
 	return nil
 }
 
-func printPollTypes(t *cli.Terminal, out api.PollTypesResponse) {
+func printPollTypes(t *cli.Terminal, out decideapi.PollTypesResponse) {
 	var rows [][]string
 	for _, p := range out.Types {
 		rows = append(rows, []string{p.Type, p.Name.Text, p.Name.Hint})
@@ -95,7 +96,7 @@ func exportBallotsCmd(t *cli.Terminal) *cobra.Command {
 
 ` + cli.NewFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			file, err := cli.CallRoute(t, c.Context(), api.BallotFileRoute, api.IDRequest{ID: a[0]})
+			file, err := cli.CallRoute(t, c.Context(), decideapi.BallotFileRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

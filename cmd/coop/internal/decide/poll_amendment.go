@@ -8,14 +8,14 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func amendmentCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "amendment", Short: "Propose and answer changes to a proposal's text"}
 	c.AddCommand(
 		amendmentProposeCmd(t),
-		cli.QueryCmd(t, api.AmendmentRoute, printAmendment, &cobra.Command{
+		cli.QueryCmd(t, decideapi.AmendmentRoute, printAmendment, &cobra.Command{
 			Use: "show ID", Short: "Show what an amendment would change",
 		}, cli.BindID),
 		amendmentAcceptCmd(t), amendmentRefuseCmd(t), amendmentPromoteCmd(t),
@@ -34,7 +34,7 @@ func amendmentProposeCmd(t *cli.Terminal) *cobra.Command {
 	}, "amendment proposed", "coop amendment show ID")
 }
 
-func printAmendment(t *cli.Terminal, a api.Amendment) {
+func printAmendment(t *cli.Terminal, a decideapi.Amendment) {
 	fmt.Fprintln(t.Out, cli.Line(t.Tr("Amendment to %s", describeLink(t, &a.Proposal))))
 	t.PrintFields("status", amendmentStatus(t, a), "by", a.Author.Name, "reason", a.Reason, "answer", a.Note,
 		"seconded", cli.JoinNames(a.Seconded), "id", a.ID.String())
@@ -49,7 +49,7 @@ func printAmendment(t *cli.Terminal, a api.Amendment) {
 	}
 }
 
-func amendmentStatus(t *cli.Terminal, a api.Amendment) string {
+func amendmentStatus(t *cli.Terminal, a decideapi.Amendment) string {
 	switch a.AtMeeting {
 	case "waiting":
 		return t.Tr("waiting for the meeting")

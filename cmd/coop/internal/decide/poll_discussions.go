@@ -8,7 +8,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func discussionCmd(t *cli.Terminal) *cobra.Command {
@@ -21,17 +21,17 @@ func discussionCmd(t *cli.Terminal) *cobra.Command {
 			in.StringVar(&cmd.Text, "text", "", "the text, in Markdown (- reads standard input)")
 			in.OrStdin(&cmd.Text)
 		}, "discussion started"),
-		cli.ListCmd(t, api.DiscussionsRoute, printDiscussions, &cobra.Command{
+		cli.ListCmd(t, decideapi.DiscussionsRoute, printDiscussions, &cobra.Command{
 			Use: "list", Short: "List discussions", Aliases: []string{"ls"},
 		}, nil),
-		cli.QueryCmd(t, api.DiscussionRoute, printDiscussion, &cobra.Command{
+		cli.QueryCmd(t, decideapi.DiscussionRoute, printDiscussion, &cobra.Command{
 			Use: "show ID", Short: "Show a discussion and its comments",
 		}, cli.BindID),
 	)
 	return c
 }
 
-func printDiscussions(t *cli.Terminal, out api.DiscussionsResponse) {
+func printDiscussions(t *cli.Terminal, out decideapi.DiscussionsResponse) {
 	var rows [][]string
 	for _, d := range out.Discussions {
 		rows = append(rows, []string{t.ID(d.ID.String()), cli.Line(d.Title), cli.Line(d.Opening.Author.Name)})
@@ -39,7 +39,7 @@ func printDiscussions(t *cli.Terminal, out api.DiscussionsResponse) {
 	t.PrintTable([]string{"ID", "TITLE", "BY"}, rows)
 }
 
-func printDiscussion(t *cli.Terminal, d api.Discussion) {
+func printDiscussion(t *cli.Terminal, d decideapi.Discussion) {
 	fmt.Fprintln(t.Out, cli.Line(d.Title))
 	t.PrintFields("by", d.Opening.Author.Name, "id", d.ID.String())
 	t.PrintText(d.Text)

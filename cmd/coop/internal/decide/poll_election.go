@@ -8,7 +8,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/rules/tally"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func electionCmd(t *cli.Terminal) *cobra.Command {
@@ -20,7 +20,7 @@ mandate first: coop proposal open --title T --effect mandate:treasurer,1,elect,N
 	}
 	c.AddCommand(
 		electionNominationsCmd(t), electionOpenCmd(t),
-		cli.ListCmd(t, api.RolesRoute, printRoles, &cobra.Command{
+		cli.ListCmd(t, decideapi.RolesRoute, printRoles, &cobra.Command{
 			Use: "list", Short: "List roles with their holders and terms", Aliases: []string{"ls"},
 		}, nil),
 	)
@@ -83,7 +83,7 @@ func electionOpenCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printRoles(t *cli.Terminal, out api.RolesResponse) {
+func printRoles(t *cli.Terminal, out decideapi.RolesResponse) {
 	var rows [][]string
 	for _, r := range out.Roles {
 		rows = append(rows, []string{
@@ -94,7 +94,7 @@ func printRoles(t *cli.Terminal, out api.RolesResponse) {
 }
 
 // describeElection says how far the next election to a role has come.
-func describeElection(t *cli.Terminal, r api.Role) string {
+func describeElection(t *cli.Terminal, r decideapi.Role) string {
 	switch {
 	case r.Open != nil:
 		return describeLink(t, r.Open)

@@ -11,6 +11,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 const secondHelp = `If the proposal makes changes and someone else has voted, a second member must agree with
@@ -85,7 +86,7 @@ func signOrRequest(t *cli.Terminal, ctx context.Context, cmd command.Command, pr
 	if err != nil {
 		return err
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: proposal})
+	p, err := cli.CallRoute(t, ctx, decideapi.ProposalRoute, api.IDRequest{ID: proposal})
 	if err == nil && p.Poll != nil && p.Poll.Request != nil {
 		return t.PrintSigned(m, "change requested",
 			t.Tr("another member must agree: coop proposal second %s", p.ID.Short()))
@@ -94,7 +95,7 @@ func signOrRequest(t *cli.Terminal, ctx context.Context, cmd command.Command, pr
 }
 
 // printManagement prints what the author of a poll has changed, and who cannot take part.
-func printManagement(t *cli.Terminal, p api.Proposal) {
+func printManagement(t *cli.Terminal, p decideapi.Proposal) {
 	for _, c := range p.Poll.Changes {
 		t.PrintFields("changed", strings.TrimSpace(c.What.Text+" "+c.Note))
 	}

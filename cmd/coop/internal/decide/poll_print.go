@@ -10,18 +10,20 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/crdt/rules/tally"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
 )
 
 // isSimple reports whether p is answered by yes, no or abstain and decided by a majority.
-func isSimple(p api.Proposal) bool { return p.Poll == nil || p.Type == string(tally.TypeSimple) }
+func isSimple(p decideapi.Proposal) bool { return p.Poll == nil || p.Type == string(tally.TypeSimple) }
 
 // pollStatus returns a proposal's status for people, and marks a result that is not confirmed.
-func pollStatus(t *cli.Terminal, p api.Proposal) string {
+func pollStatus(t *cli.Terminal, p decideapi.Proposal) string {
 	return t.WithPending(statusWord(t, p), p.Committed || p.Status == "open")
 }
 
 // statusWord names a proposal's status. Only a motion passes or is rejected.
-func statusWord(t *cli.Terminal, p api.Proposal) string {
+func statusWord(t *cli.Terminal, p decideapi.Proposal) string {
 	switch kind := tally.Type(p.Type); {
 	case p.Result.Sealed && p.Status == "rejected", t.TTY && p.Item != nil && p.Item.Stage == "lapsed":
 		return t.Tr("no result")
@@ -40,7 +42,7 @@ func statusWord(t *cli.Terminal, p api.Proposal) string {
 }
 
 // describeTurnout says how many have voted in a poll that is not simple.
-func describeTurnout(t *cli.Terminal, p api.Proposal) string {
+func describeTurnout(t *cli.Terminal, p decideapi.Proposal) string {
 	r := p.Result
 	turnout := t.Tr("%d of %d voted", r.Cast, r.Electorate)
 	if missing := r.Turnout.Missing; missing > 0 {
@@ -50,7 +52,7 @@ func describeTurnout(t *cli.Terminal, p api.Proposal) string {
 }
 
 // printPollFacts prints the fields that only some proposals have.
-func printPollFacts(t *cli.Terminal, p api.Proposal) {
+func printPollFacts(t *cli.Terminal, p decideapi.Proposal) {
 	poll, r := p.Poll, p.Result
 	for _, said := range []*api.Localized{r.Warning, r.Cause} {
 		if said != nil {
@@ -91,7 +93,7 @@ func printPollFacts(t *cli.Terminal, p api.Proposal) {
 }
 
 // printPollCount prints the totals of a poll that is not simple, with its stages and lots.
-func printPollCount(t *cli.Terminal, p api.Proposal) {
+func printPollCount(t *cli.Terminal, p decideapi.Proposal) {
 	if isSimple(p) {
 		return
 	}
@@ -108,7 +110,7 @@ func printPollCount(t *cli.Terminal, p api.Proposal) {
 		printTotal(t, p, o)
 	}
 	if none := p.Result.None; none != nil {
-		printTotal(t, p, api.OptionTotal{Label: t.Tr("none of these"), Votes: *none})
+		printTotal(t, p, decideapi.OptionTotal{Label: t.Tr("none of these"), Votes: *none})
 	}
 	switch others := cli.JoinNames(p.Result.Waiting); {
 	case p.Type != string(tally.TypeDraw):
@@ -138,7 +140,7 @@ func printPollCount(t *cli.Terminal, p api.Proposal) {
 }
 
 // printTotal prints one answer or option with its total, and what the option would change.
-func printTotal(t *cli.Terminal, p api.Proposal, o api.OptionTotal) {
+func printTotal(t *cli.Terminal, p decideapi.Proposal, o decideapi.OptionTotal) {
 	label := o.Label
 	if o.Number > 0 {
 		label = fmt.Sprintf("#%d %s", o.Number, o.Label)
@@ -172,7 +174,7 @@ func printTotal(t *cli.Terminal, p api.Proposal, o api.OptionTotal) {
 }
 
 // printProxiesAndAmendments prints what follows the votes of a proposal.
-func printProxiesAndAmendments(t *cli.Terminal, p api.Proposal) {
+func printProxiesAndAmendments(t *cli.Terminal, p decideapi.Proposal) {
 	if p.Poll == nil {
 		return
 	}
@@ -210,7 +212,7 @@ func BallotSyntax(pollType string) string {
 }
 
 // printAttachments prints the attachments of a proposal or a meeting.
-func printAttachments(t *cli.Terminal, all []api.Attachment) {
+func printAttachments(t *cli.Terminal, all []booksapi.Attachment) {
 	for _, a := range all {
 		what := strings.TrimPrefix(a.Description+": "+shared.DescribeAttachment(t, &a.Attached), ": ")
 		t.PrintFields(t.Tr("attachments"), cli.Line(what))
@@ -218,7 +220,7 @@ func printAttachments(t *cli.Terminal, all []api.Attachment) {
 }
 
 // printBooksEffect prints what voters should check about an effect on the books.
-func printBooksEffect(t *cli.Terminal, e api.Effect) {
+func printBooksEffect(t *cli.Terminal, e decideapi.Effect) {
 	if b := e.Bank; b != nil {
 		t.PrintFields("holder", cli.Line(b.Holder), "IBAN", cli.Line(b.IBAN), "BIC", cli.Line(b.BIC))
 	}
@@ -236,7 +238,7 @@ func printBooksEffect(t *cli.Terminal, e api.Effect) {
 }
 
 // printClassResults prints which class decides p, or how each class voted.
-func printClassResults(t *cli.Terminal, p api.Proposal) {
+func printClassResults(t *cli.Terminal, p decideapi.Proposal) {
 	if p.Decider != nil {
 		t.PrintFields("class", p.Decider.Class)
 	}

@@ -17,6 +17,7 @@ import (
 	"coop/node/service"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/words"
 )
 
@@ -197,8 +198,8 @@ running. To cancel your own proposal, use "coop proposal withdraw".`,
 
 // proposalList is the JSON response of "proposal list".
 type proposalList struct {
-	Proposals []api.Proposal `json:"proposals"`
-	Drafts    []api.Draft    `json:"drafts"`
+	Proposals []decideapi.Proposal `json:"proposals"`
+	Drafts    []decideapi.Draft    `json:"drafts"`
 }
 
 func proposalListCmd(t *cli.Terminal) *cobra.Command {
@@ -210,10 +211,11 @@ func proposalListCmd(t *cli.Terminal) *cobra.Command {
 			if err := cli.CheckOneOf("status", status, "draft", "open", "passed", "rejected", "withdrawn"); err != nil {
 				return err
 			}
-			out := proposalList{[]api.Proposal{}, []api.Draft{}}
+			out := proposalList{[]decideapi.Proposal{}, []decideapi.Draft{}}
 			err := t.WithClient(c.Context(), func(ctx context.Context, c *api.Client) error {
 				if status != "draft" {
-					all, err := cli.FetchAllPages(ctx, c, api.ProposalsRoute, api.ProposalsRequest{Status: status})
+					all, err := cli.FetchAllPages(ctx, c, decideapi.ProposalsRoute,
+						decideapi.ProposalsRequest{Status: status})
 					if err != nil {
 						return err
 					}
@@ -222,7 +224,7 @@ func proposalListCmd(t *cli.Terminal) *cobra.Command {
 				if status != "" && status != "draft" {
 					return nil
 				}
-				drafts, err := cli.FetchAllPages(ctx, c, api.DraftsRoute, api.DraftsRequest{})
+				drafts, err := cli.FetchAllPages(ctx, c, decideapi.DraftsRoute, decideapi.DraftsRequest{})
 				out.Drafts = drafts.Drafts
 				return err
 			})
@@ -267,10 +269,10 @@ func printProposals(t *cli.Terminal, out proposalList) {
 const DeadlinePassed = "the voting period has ended; waiting for the tellers to close voting"
 
 // DisplayTitle returns a proposal's title in the reader's language, if it is an automatic one.
-func DisplayTitle(p api.Proposal) string { return cmp.Or(p.DisplayTitle, p.Title) }
+func DisplayTitle(p decideapi.Proposal) string { return cmp.Or(p.DisplayTitle, p.Title) }
 
 // votesCell summarizes a proposal's count for a list. The piped form is a released format.
-func votesCell(t *cli.Terminal, p api.Proposal) string {
+func votesCell(t *cli.Terminal, p decideapi.Proposal) string {
 	r := p.Result
 	switch {
 	case (!isSimple(p) || r.Sealed) && t.TTY:
@@ -295,7 +297,7 @@ func votesCell(t *cli.Terminal, p api.Proposal) string {
 }
 
 // describeTally describes a proposal's count and what it needs to pass.
-func describeTally(t *cli.Terminal, p api.Proposal) string {
+func describeTally(t *cli.Terminal, p decideapi.Proposal) string {
 	if !isSimple(p) || p.Result.Sealed {
 		return describeTurnout(t, p)
 	}
@@ -318,7 +320,7 @@ func describeTally(t *cli.Terminal, p api.Proposal) string {
 }
 
 // optionTotals lists the votes for each option, as in "3 yes, 0 no, 1 abstain".
-func optionTotals(t *cli.Terminal, p api.Proposal) string {
+func optionTotals(t *cli.Terminal, p decideapi.Proposal) string {
 	var totals []string
 	for _, o := range p.Result.Options {
 		totals = append(totals, fmt.Sprintf("%d %s", o.Votes, cli.Line(t.Cell(o.Name))))
@@ -331,7 +333,7 @@ func optionTotals(t *cli.Terminal, p api.Proposal) string {
 
 // electorateChanged reports whether an open proposal also needs a share of the current members, because their
 // number has changed since it was opened.
-func electorateChanged(p api.Proposal) bool {
+func electorateChanged(p decideapi.Proposal) bool {
 	r := p.Result
 	return p.Status == "open" && r.Share != nil && r.Current != nil && r.Current.Members != r.Electorate
 }
@@ -343,14 +345,14 @@ func proposalShowCmd(t *cli.Terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.WithClient(c.Context(), func(ctx context.Context, c *api.Client) error {
 				q := api.IDRequest{ID: a[0]}
-				p, notProposal := api.Call(ctx, c, api.ProposalRoute, q)
+				p, notProposal := api.Call(ctx, c, decideapi.ProposalRoute, q)
 				if notProposal == nil {
 					return t.PrintResult(p, func() {
 						PrintProposal(t, p)
 						shared.PrintComments(t, p.ID, p.Comments, p.MoreComments)
 					})
 				}
-				d, err := api.Call(ctx, c, api.DraftRoute, q)
+				d, err := api.Call(ctx, c, decideapi.DraftRoute, q)
 				if err != nil {
 					return notProposal
 				}
@@ -360,7 +362,7 @@ func proposalShowCmd(t *cli.Terminal) *cobra.Command {
 	}
 }
 
-func printDraft(t *cli.Terminal, d api.Draft) {
+func printDraft(t *cli.Terminal, d decideapi.Draft) {
 	fmt.Fprintf(t.Out, "%s: %s\n", t.Word("draft"), cli.Line(d.Title))
 	t.PrintFields("by", d.Owner.Name, "id", d.ID.String())
 	for _, a := range d.Apart {
@@ -370,7 +372,7 @@ func printDraft(t *cli.Terminal, d api.Draft) {
 }
 
 // PrintProposal prints a proposal with its votes.
-func PrintProposal(t *cli.Terminal, p api.Proposal) {
+func PrintProposal(t *cli.Terminal, p decideapi.Proposal) {
 	fmt.Fprintln(t.Out, cli.Line(DisplayTitle(p)))
 	status, confirmed := t.PipedOr(statusWord(t, p), pollStatus(t, p)), cli.FormatMessage(p.Waits)
 	if p.Over {
@@ -423,7 +425,7 @@ func PrintProposal(t *cli.Terminal, p api.Proposal) {
 }
 
 // printUpgrade prints what adopting later rules would change. It ignores nil.
-func printUpgrade(t *cli.Terminal, u *api.Upgrade) {
+func printUpgrade(t *cli.Terminal, u *decideapi.Upgrade) {
 	if u == nil {
 		return
 	}
@@ -437,7 +439,7 @@ func printUpgrade(t *cli.Terminal, u *api.Upgrade) {
 }
 
 // printVotes prints one line for each vote.
-func printVotes(t *cli.Terminal, votes []api.Vote) {
+func printVotes(t *cli.Terminal, votes []decideapi.Vote) {
 	width := t.LabelWidth()
 	for _, v := range votes {
 		first, _ := voteCells(t, v)
@@ -453,7 +455,7 @@ func printVotes(t *cli.Terminal, votes []api.Vote) {
 }
 
 // voteCells returns a vote's answer and its voter. The voter comes first if the ballot marks options.
-func voteCells(t *cli.Terminal, v api.Vote) (first, second string) {
+func voteCells(t *cli.Terminal, v decideapi.Vote) (first, second string) {
 	voter := cli.Line(v.Member.Name)
 	switch {
 	case v.Replaced:
@@ -472,7 +474,7 @@ func voteCells(t *cli.Terminal, v api.Vote) (first, second string) {
 }
 
 // TellerRemovalWarning returns a warning if the proposal would undo a teller replacement, and otherwise "".
-func TellerRemovalWarning(t *cli.Terminal, p api.Proposal) string {
+func TellerRemovalWarning(t *cli.Terminal, p decideapi.Proposal) string {
 	if len(p.Unseats) == 0 {
 		return ""
 	}

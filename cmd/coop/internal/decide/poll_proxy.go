@@ -5,14 +5,14 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/decide"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func proxyCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "proxy", Short: "Let another member vote for you"}
 	c.AddCommand(
 		proxySetCmd(t),
-		cli.ListCmd(t, api.ProxiesRoute, printProxies, &cobra.Command{
+		cli.ListCmd(t, decideapi.ProxiesRoute, printProxies, &cobra.Command{
 			Use: "list", Short: "List who votes for whom", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd[decide.RevokeProxy](t, &cobra.Command{
@@ -34,7 +34,7 @@ always comes first. Proxies do not apply to sign-ups, draws, expulsions or suspe
 	}, "proxy saved")
 }
 
-func printProxies(t *cli.Terminal, out api.ProxiesResponse) {
+func printProxies(t *cli.Terminal, out decideapi.ProxiesResponse) {
 	var rows [][]string
 	for _, p := range out.Proxies {
 		scope := describeLink(t, p.Proposal)

@@ -10,12 +10,12 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/layout"
 	"coop/crdt/rules/tally"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // printCount prints the stages of an election or the comparisons of a ranked poll, and any lots. The names are those
 // of the options, in order. Unless the count decided the poll, nobody is called elected.
-func printCount(t *cli.Terminal, names []string, d api.CountDetails, decided bool) {
+func printCount(t *cli.Terminal, names []string, d decideapi.CountDetails, decided bool) {
 	switch {
 	case d.Pairwise != nil:
 		printRanking(t, names, d)
@@ -40,7 +40,7 @@ func printCount(t *cli.Terminal, names []string, d api.CountDetails, decided boo
 }
 
 // printStages says what happened at each stage of an election, then prints every candidate's votes.
-func printStages(t *cli.Terminal, names []string, stages []api.CountStage, decided bool) {
+func printStages(t *cli.Terminal, names []string, stages []decideapi.CountStage, decided bool) {
 	fmt.Fprintln(t.Out)
 	columns := [][]string{slices.Concat([]string{""}, names, []string{t.Tr("Not transferable")})}
 	excluded := map[int]bool{}
@@ -63,7 +63,7 @@ func printStages(t *cli.Terminal, names []string, stages []api.CountStage, decid
 	printColumns(t, columns)
 }
 
-func describeStage(t *cli.Terminal, names []string, s api.CountStage, decided bool) string {
+func describeStage(t *cli.Terminal, names []string, s decideapi.CountStage, decided bool) string {
 	var sentences []string
 	switch tally.Action(s.Action) {
 	case tally.Surplus:
@@ -87,7 +87,7 @@ func describeStage(t *cli.Terminal, names []string, s api.CountStage, decided bo
 }
 
 // printRanking prints the places of a ranked poll and the two tables that explain them.
-func printRanking(t *cli.Terminal, names []string, d api.CountDetails) {
+func printRanking(t *cli.Terminal, names []string, d decideapi.CountDetails) {
 	fmt.Fprintln(t.Out)
 	place := 1
 	for _, s := range d.Stages {

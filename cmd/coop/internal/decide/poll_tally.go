@@ -9,7 +9,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/rules/tally"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/words"
 )
 
@@ -32,7 +32,7 @@ files the seed comes from the names and ballots, however the file is laid out.`,
 			if !ok {
 				return cli.UsageError("--%s must be one of %s, not %q", "method", "stv, schulze", method)
 			}
-			data, err := t.ReadInput(a[0], api.MaxRecountBytes)
+			data, err := t.ReadInput(a[0], decideapi.MaxRecountBytes)
 			if err != nil {
 				return err
 			}
@@ -40,7 +40,7 @@ files the seed comes from the names and ballots, however the file is laid out.`,
 			if err != nil {
 				return err
 			}
-			out, err := api.RecountFile(data, encoding, pollType, seed, words.Speaker{Language: t.Language()})
+			out, err := decideapi.RecountFile(data, encoding, pollType, seed, words.Speaker{Language: t.Language()})
 			if err != nil {
 				return err
 			}
@@ -65,7 +65,7 @@ func parseSeed(typed string) (*tally.Seed, error) {
 	return new(tally.Seed(b)), nil
 }
 
-func printRecount(t *cli.Terminal, r api.Recount) {
+func printRecount(t *cli.Terminal, r decideapi.Recount) {
 	if t.Quiet {
 		for _, candidate := range r.Elected {
 			fmt.Fprintln(t.Out, candidate)

@@ -8,6 +8,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
@@ -18,7 +19,7 @@ func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
 			Use: "save NAME ID", Short: "Save a poll as a template for all members",
 		}, func(cmd *decide.SavePollTemplate, in *cli.Inputs) { in.Required(&cmd.Name, &cmd.Proposal) },
 			"template saved"),
-		cli.ListCmd(t, api.PollTemplatesRoute, printPollTemplates, &cobra.Command{
+		cli.ListCmd(t, decideapi.PollTemplatesRoute, printPollTemplates, &cobra.Command{
 			Use: "list", Short: "List the templates for polls", Aliases: []string{"ls"},
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{
@@ -29,7 +30,7 @@ func pollTemplateCmd(t *cli.Terminal) *cobra.Command {
 		}, func(q *transfer, in *cli.Inputs) {
 			in.Required(&q.name, &q.path)
 		}, func(ctx context.Context, q transfer) error {
-			template, err := cli.CallRoute(t, ctx, api.PollTemplateRoute, api.IDRequest{ID: q.name})
+			template, err := cli.CallRoute(t, ctx, decideapi.PollTemplateRoute, api.IDRequest{ID: q.name})
 			if err != nil {
 				return err
 			}
@@ -45,11 +46,11 @@ func importTemplateCmd(t *cli.Terminal) *cobra.Command {
 	c := cli.Declare(t, &cobra.Command{
 		Use: "import FILE", Short: "Save a template from a file",
 	}, func(path *string, in *cli.Inputs) { in.Required(path) }, func(ctx context.Context, path string) error {
-		file, err := t.ReadInput(path, api.MaxTemplateBytes)
+		file, err := t.ReadInput(path, decideapi.MaxTemplateBytes)
 		if err != nil {
 			return err
 		}
-		cmd, err := api.ReadPollTemplate(file, encoding)
+		cmd, err := decideapi.ReadPollTemplate(file, encoding)
 		if err != nil {
 			return err
 		}
@@ -59,7 +60,7 @@ func importTemplateCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printPollTemplates(t *cli.Terminal, out api.PollTemplatesResponse) {
+func printPollTemplates(t *cli.Terminal, out decideapi.PollTemplatesResponse) {
 	var rows [][]string
 	for _, p := range out.Templates {
 		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Name), p.Type, cli.Line(p.Author.Name)})

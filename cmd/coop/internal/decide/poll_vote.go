@@ -14,6 +14,8 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/decideapi"
 	"coop/ui/words"
 )
 
@@ -54,7 +56,7 @@ func parseVoteOption(typed string) (string, error) {
 }
 
 // translateAnswer maps the answer to a question without options, typed in the user's language, to the API's value.
-func translateAnswer(p api.Proposal, typed string) (string, error) {
+func translateAnswer(p decideapi.Proposal, typed string) (string, error) {
 	if isSimple(p) {
 		return parseVoteOption(typed)
 	}
@@ -73,7 +75,7 @@ func castVote(t *cli.Terminal, ctx context.Context, cmd decide.CastBallot) (err 
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		// the command reports the same error
-		p, _ := api.Call(ctx, c, api.ProposalRoute, api.IDRequest{ID: cmd.Proposal})
+		p, _ := api.Call(ctx, c, decideapi.ProposalRoute, api.IDRequest{ID: cmd.Proposal})
 		if len(cmd.Choices) == 1 && (p.Poll == nil || len(p.Poll.Options) == 0) {
 			answer, err := translateAnswer(p, cmd.Choices[0])
 			if err != nil {
@@ -85,12 +87,12 @@ func castVote(t *cli.Terminal, ctx context.Context, cmd decide.CastBallot) (err 
 		if err != nil {
 			return err
 		}
-		p, unread := api.Call(ctx, c, api.ProposalRoute, api.IDRequest{ID: cmd.Proposal})
+		p, unread := api.Call(ctx, c, decideapi.ProposalRoute, api.IDRequest{ID: cmd.Proposal})
 		if p.Secret != nil {
 			return reportSecretBallot(t, m, p, typed)
 		}
 		understood := t.List(typed)
-		if i := slices.IndexFunc(p.Votes, func(v api.Vote) bool { return v.ID == m.ID }); i >= 0 {
+		if i := slices.IndexFunc(p.Votes, func(v decideapi.Vote) bool { return v.ID == m.ID }); i >= 0 {
 			understood = describeBallot(t, p.Votes[i])
 		}
 		if err := t.PrintSigned(m, t.Tr("vote recorded: %s", cli.Line(understood))); err != nil || t.Quiet || t.JSON {
@@ -104,7 +106,7 @@ func castVote(t *cli.Terminal, ctx context.Context, cmd decide.CastBallot) (err 
 }
 
 // describeBallot returns the content of a vote in one line.
-func describeBallot(t *cli.Terminal, v api.Vote) string {
+func describeBallot(t *cli.Terminal, v decideapi.Vote) string {
 	if v.Ballot != nil {
 		return v.Ballot.Text
 	}
@@ -112,8 +114,8 @@ func describeBallot(t *cli.Terminal, v api.Vote) string {
 }
 
 // reportVoteResult prints a proposal's count after the user's vote, and warns if the vote may not count.
-func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api.Proposal, vote record.ID) error {
-	s, err := api.Call(ctx, c, api.StatusRoute, api.StatusRequest{})
+func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p decideapi.Proposal, vote record.ID) error {
+	s, err := api.Call(ctx, c, allapi.StatusRoute, allapi.StatusRequest{})
 	if err != nil {
 		return err
 	}
@@ -126,7 +128,7 @@ func reportVoteResult(t *cli.Terminal, ctx context.Context, c *api.Client, p api
 		t.Note("! %s", text)
 	}
 	isMe := func(w api.Who) bool { return s.Me != nil && w.ID == s.Me.ID }
-	listed := slices.ContainsFunc(p.Votes, func(v api.Vote) bool { return v.ID == vote }) // a signature is not
+	listed := slices.ContainsFunc(p.Votes, func(v decideapi.Vote) bool { return v.ID == vote }) // a signature is not
 	if p.Item != nil && !listed && slices.ContainsFunc(p.Item.Witnesses, isMe) {
 		t.Note("! your yes is a signature on the board's decision, and you cannot take it back")
 	}

@@ -6,12 +6,14 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // closeVoting signs a teller's close, and warns if that has cut a sole teller's wait for voters short.
 func closeVoting(t *cli.Terminal, ctx context.Context, id string) error {
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-		before, _ := api.Call(ctx, c, api.ProposalRoute, api.IDRequest{ID: id}) // the command reports the same error
+		// the command reports the same error
+		before, _ := api.Call(ctx, c, decideapi.ProposalRoute, api.IDRequest{ID: id})
 		m, err := c.Do(ctx, decide.CloseProposal{Proposal: id})
 		if err != nil {
 			return err
@@ -27,7 +29,7 @@ func closeVoting(t *cli.Terminal, ctx context.Context, id string) error {
 }
 
 // printVoterWait prints for whom a sole teller waits, or that it did not.
-func printVoterWait(t *cli.Terminal, p api.Proposal) {
+func printVoterWait(t *cli.Terminal, p decideapi.Proposal) {
 	switch w := p.VoterWait; {
 	case p.ClosedEarlyBy != nil:
 		t.PrintFields("warning",

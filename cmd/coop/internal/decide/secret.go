@@ -13,6 +13,8 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/decideapi"
 )
 
 const (
@@ -30,13 +32,13 @@ func secretCmds(t *cli.Terminal) []*cobra.Command {
 			Use: "support ID", Short: "Support a secret ballot, so that voting can begin",
 			ValidArgsFunction: t.CompleteWith(shared.CompleteProposals),
 		}, func(cmd *decide.SupportProposal, in *cli.Inputs) { in.Required(&cmd.Proposal) }, "support recorded"),
-		cli.QueryCmd(t, api.TrusteesRoute, printTrustees, &cobra.Command{
+		cli.QueryCmd(t, decideapi.TrusteesRoute, printTrustees, &cobra.Command{
 			Use: "trustees", Short: "Show who holds the keys for secret ballots",
 		}, nil),
 	}
 }
 
-func printTrustees(t *cli.Terminal, out api.TrusteesResponse) {
+func printTrustees(t *cli.Terminal, out decideapi.TrusteesResponse) {
 	for _, seat := range out.Trustees {
 		t.PrintFields("trustee", seat.Member.Name+" ("+seat.Device+")")
 	}
@@ -53,8 +55,9 @@ func readChoices(t *cli.Terminal, ctx context.Context, poll string, typed []stri
 	if !slices.Equal(typed, []string{"-"}) {
 		return typed, nil
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: poll})
-	if err != nil || slices.ContainsFunc(p.Result.Options, func(o api.OptionTotal) bool { return o.Name == "-" }) {
+	p, err := cli.CallRoute(t, ctx, decideapi.ProposalRoute, api.IDRequest{ID: poll})
+	if err != nil ||
+		slices.ContainsFunc(p.Result.Options, func(o decideapi.OptionTotal) bool { return o.Name == "-" }) {
 		return typed, err
 	}
 	input, err := readBallotInput(t, p)
@@ -72,7 +75,7 @@ func readChoices(t *cli.Terminal, ctx context.Context, poll string, typed []stri
 	return choices, nil
 }
 
-func readBallotInput(t *cli.Terminal, p api.Proposal) (string, error) {
+func readBallotInput(t *cli.Terminal, p decideapi.Proposal) (string, error) {
 	if !t.CanPrompt() {
 		input, err := t.ReadInput("-", maxBallotInput)
 		return string(input), err
@@ -87,7 +90,7 @@ func readBallotInput(t *cli.Terminal, p api.Proposal) (string, error) {
 }
 
 // reportSecretBallot prints the tracking code of the ballot m. The choices that were typed as arguments stay unsaid.
-func reportSecretBallot(t *cli.Terminal, m api.CommandResult, p api.Proposal, typed []string) error {
+func reportSecretBallot(t *cli.Terminal, m api.CommandResult, p decideapi.Proposal, typed []string) error {
 	if err := t.PrintSigned(m, "secret vote recorded"); err != nil || t.Quiet || t.JSON {
 		return err
 	}
@@ -102,7 +105,7 @@ func reportSecretBallot(t *cli.Terminal, m api.CommandResult, p api.Proposal, ty
 	return nil
 }
 
-func describeSecretBallot(t *cli.Terminal, b api.SecretBallot) string {
+func describeSecretBallot(t *cli.Terminal, b decideapi.SecretBallot) string {
 	return t.Tr("tracking code %s for %s, cast by %s (%s).", b.Code, b.Voter.Name, b.Device.Member.Name,
 		b.Device.Device) + " " + b.Sentence.Text
 }
@@ -116,14 +119,14 @@ func castProxyVote(t *cli.Terminal, ctx context.Context, cmd decide.VoteByProxy)
 	if err != nil {
 		return err
 	}
-	if p, _ := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: cmd.Proposal}); p.Secret != nil {
+	if p, _ := cli.CallRoute(t, ctx, decideapi.ProposalRoute, api.IDRequest{ID: cmd.Proposal}); p.Secret != nil {
 		return reportSecretBallot(t, m, p, typed)
 	}
 	return t.PrintSigned(m, "proxy vote recorded")
 }
 
 // printSecrecy prints the progress of a secret poll, and the user's tracking codes.
-func printSecrecy(t *cli.Terminal, p api.Proposal) {
+func printSecrecy(t *cli.Terminal, p decideapi.Proposal) {
 	t.PrintFields("secret", p.Secret.Progress.Text, "warning", cli.FormatMessage(p.Secret.Warning))
 	if p.Secret.MaySupport {
 		t.PrintFields("next", "coop proposal support "+p.ID.Short())
@@ -136,7 +139,7 @@ func printSecrecy(t *cli.Terminal, p api.Proposal) {
 }
 
 // scoreCounts says how often an option of a secret score poll got each score.
-func scoreCounts(t *cli.Terminal, p api.Proposal, o api.OptionTotal) (notes []string) {
+func scoreCounts(t *cli.Terminal, p decideapi.Proposal, o decideapi.OptionTotal) (notes []string) {
 	if p.Secret == nil || p.Secret.Scores == nil {
 		return nil
 	}
@@ -150,11 +153,11 @@ func scoreCounts(t *cli.Terminal, p api.Proposal, o api.OptionTotal) (notes []st
 
 // SecretTasks says how the status prints the tasks of secret ballots.
 var SecretTasks = shared.TaskFormats{
-	decide.TaskSecretKeys: {Command: func(api.Status, api.Task) string { return "coop proposal trustees" }},
-	decide.TaskSupport: {Command: func(_ api.Status, task api.Task) string {
+	decide.TaskSecretKeys: {Command: func(allapi.Status, allapi.Task) string { return "coop proposal trustees" }},
+	decide.TaskSupport: {Command: func(_ allapi.Status, task allapi.Task) string {
 		return "coop proposal support " + task.Proposal.ID.Short()
 	}},
-	decide.TaskSecretProxy: {Command: func(_ api.Status, task api.Task) string {
+	decide.TaskSecretProxy: {Command: func(_ allapi.Status, task allapi.Task) string {
 		return fmt.Sprintf("coop meeting vote-for %s %s -", task.Proposal.ID.Short(), task.People[0].ID.Short())
 	}},
 }

@@ -7,6 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 func exportBeleniosCmd(t *cli.Terminal) *cobra.Command {
@@ -28,7 +29,7 @@ to vote, use "coop export decision" and "coop verify".
   belenios-tool election verify-diff --dir1 ballots --dir2 election
   belenios-tool election compute-result --dir election`,
 		RunE: func(c *cobra.Command, a []string) error {
-			file, err := cli.CallRoute(t, c.Context(), api.BeleniosRoute, api.IDRequest{ID: a[0]})
+			file, err := cli.CallRoute(t, c.Context(), decideapi.BeleniosRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}
@@ -38,7 +39,7 @@ to vote, use "coop export decision" and "coop verify".
 }
 
 // PrintSecretAudit prints what "coop verify" adds for a secret poll. It does nothing if a is nil.
-func PrintSecretAudit(t *cli.Terminal, a *api.SecretAudit) {
+func PrintSecretAudit(t *cli.Terminal, a *decideapi.SecretAudit) {
 	if a == nil {
 		return
 	}

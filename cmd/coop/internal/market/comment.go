@@ -8,6 +8,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func commentCmd(t *cli.Terminal) *cobra.Command {
@@ -22,10 +23,10 @@ func commentCmd(t *cli.Terminal) *cobra.Command {
 		in.OrStdin(&cmd.Text)
 	}, "comment posted")
 	c.AddCommand(
-		cli.ListCmd(t, api.CommentsRoute, printAllComments, &cobra.Command{
+		cli.ListCmd(t, marketapi.CommentsRoute, printAllComments, &cobra.Command{
 			Use: "list ID", Short: "List all comments on a listing or a proposal", Aliases: []string{"ls"},
 		}, func(q *api.CommentsRequest, in *cli.Inputs) { in.Required(&q.ID) }),
-		cli.QueryCmd(t, api.CommentRoute, shared.PrintComment, &cobra.Command{
+		cli.QueryCmd(t, marketapi.CommentRoute, shared.PrintComment, &cobra.Command{
 			Use: "show ID", Short: "Show a comment, even if it is hidden",
 		}, cli.BindID),
 		commentEditCmd(t), commentWithdrawCmd(t), commentReplyCmd(t), commentReactCmd(t),

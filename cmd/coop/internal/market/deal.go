@@ -10,6 +10,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 // addDealCommands adds the commands for deals.
@@ -47,7 +48,7 @@ func stepDeal(t *cli.Terminal, ctx context.Context, cmd command.Command, id stri
 	if id == "" {
 		id = m.ID.String()
 	}
-	d, err := cli.CallRoute(t, ctx, api.DealRoute, api.IDRequest{ID: id})
+	d, err := cli.CallRoute(t, ctx, marketapi.DealRoute, api.IDRequest{ID: id})
 	if err != nil { // the step was signed, so this is no failure
 		return t.PrintSigned(m, "signed")
 	}
@@ -60,7 +61,7 @@ func stepDeal(t *cli.Terminal, ctx context.Context, cmd command.Command, id stri
 }
 
 // printDealAdvice prints the warnings of a deal, and the command for the user's usual next step.
-func printDealAdvice(t *cli.Terminal, d api.Deal) {
+func printDealAdvice(t *cli.Terminal, d marketapi.Deal) {
 	for _, w := range d.Warnings {
 		t.Note("! %s", cli.Line(cli.FormatMessage(w)))
 	}

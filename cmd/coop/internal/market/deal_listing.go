@@ -9,6 +9,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func listingStockCmd(t *cli.Terminal) *cobra.Command {
@@ -39,7 +40,7 @@ coop listing stock k3fabcde --mode bookable --loan`,
 }
 
 func showStock(t *cli.Terminal, ctx context.Context, id string) error {
-	return cli.CallAndPrint(t, ctx, api.StockRoute, api.IDRequest{ID: id}, func(s api.Stock) {
+	return cli.CallAndPrint(t, ctx, marketapi.StockRoute, api.IDRequest{ID: id}, func(s marketapi.Stock) {
 		loan := t.Cell("no")
 		if s.Loan {
 			loan = t.Cell("yes")
@@ -54,12 +55,12 @@ func showStock(t *cli.Terminal, ctx context.Context, id string) error {
 }
 
 func listingMatchesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.MatchesRoute, printMatches, &cobra.Command{
+	return cli.ListCmd(t, marketapi.MatchesRoute, printMatches, &cobra.Command{
 		Use: "matches [ID]", Short: "Find offers for your needs, and needs for your offers",
-	}, func(q *api.MatchesRequest, in *cli.Inputs) { in.Optional(&q.Listing) })
+	}, func(q *marketapi.MatchesRequest, in *cli.Inputs) { in.Optional(&q.Listing) })
 }
 
-func printMatches(t *cli.Terminal, out api.MatchesResponse) {
+func printMatches(t *cli.Terminal, out marketapi.MatchesResponse) {
 	var rows [][]string
 	for _, m := range out.Matches {
 		for _, l := range m.With {
@@ -74,23 +75,23 @@ func printMatches(t *cli.Terminal, out api.MatchesResponse) {
 }
 
 func saveSearchCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.SaveSearchRoute, func(t *cli.Terminal, _ api.Nothing) {
+	return cli.QueryCmd(t, marketapi.SaveSearchRoute, func(t *cli.Terminal, _ api.Nothing) {
 		t.Note("✓ search saved on this computer. Matches appear in `coop news`")
 	}, &cobra.Command{
 		Use: "save-search WORDS…", Short: "Get notified of new listings that contain these words",
-	}, func(q *api.SavedSearch, in *cli.Inputs) {
+	}, func(q *marketapi.SavedSearch, in *cli.Inputs) {
 		in.Words(&q.Words, 1)
 		in.StringVar(&q.Kind, "kind", "", "filter by kind: offer or need")
 	})
 }
 
 func searchesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.SearchesRoute, printSearches, &cobra.Command{
+	return cli.ListCmd(t, marketapi.SearchesRoute, printSearches, &cobra.Command{
 		Use: "searches", Short: "List your saved searches",
 	}, nil)
 }
 
-func printSearches(t *cli.Terminal, out api.SearchesResponse) {
+func printSearches(t *cli.Terminal, out marketapi.SearchesResponse) {
 	var rows [][]string
 	for _, s := range out.Searches {
 		rows = append(rows, []string{cli.Line(s.Words), t.Cell(s.Kind)})
@@ -100,9 +101,9 @@ func printSearches(t *cli.Terminal, out api.SearchesResponse) {
 }
 
 func deleteSearchCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.DeleteSearchRoute, func(t *cli.Terminal, _ api.Nothing) {
+	return cli.QueryCmd(t, marketapi.DeleteSearchRoute, func(t *cli.Terminal, _ api.Nothing) {
 		t.Note("✓ search deleted")
 	}, &cobra.Command{
 		Use: "remove-search WORDS…", SuggestFor: []string{"delete-search"}, Short: "Delete a saved search",
-	}, func(q *api.SavedSearch, in *cli.Inputs) { in.Words(&q.Words, 1) })
+	}, func(q *marketapi.SavedSearch, in *cli.Inputs) { in.Words(&q.Words, 1) })
 }

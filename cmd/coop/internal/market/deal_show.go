@@ -8,20 +8,20 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func dealListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.DealsRoute, printDeals, &cobra.Command{
+	return cli.ListCmd(t, marketapi.DealsRoute, printDeals, &cobra.Command{
 		Use: "list", Short: "List your deals", Aliases: []string{"ls"},
-	}, func(q *api.DealsRequest, in *cli.Inputs) {
+	}, func(q *marketapi.DealsRequest, in *cli.Inputs) {
 		in.BoolVar(&q.Open, "open", false, "show only unfinished deals")
 		in.StringVar(&q.Who, "who", "", "show this person's deals instead")
 		in.StringVar(&q.Listing, "listing", "", "show everyone's deals on this listing")
 	})
 }
 
-func printDeals(t *cli.Terminal, out api.DealsResponse) {
+func printDeals(t *cli.Terminal, out marketapi.DealsResponse) {
 	var rows [][]string
 	for _, d := range out.Deals {
 		rows = append(rows, []string{
@@ -43,7 +43,7 @@ func dealAmount(t *cli.Terminal, amount, unit string) string {
 
 // formatBooking formats the start and the end of a deal, which are empty if it has no dates. A program gets the first
 // moment after the deal, and a person the last day that it covers.
-func formatBooking(t *cli.Terminal, d api.Deal) (starts, ends string) {
+func formatBooking(t *cli.Terminal, d marketapi.Deal) (starts, ends string) {
 	switch {
 	case d.From == nil || d.Until == nil:
 		return "", ""
@@ -54,12 +54,12 @@ func formatBooking(t *cli.Terminal, d api.Deal) (starts, ends string) {
 }
 
 func dealShowCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.DealRoute, printDeal, &cobra.Command{
+	return cli.QueryCmd(t, marketapi.DealRoute, printDeal, &cobra.Command{
 		Use: "show ID", Short: "Show a deal and its history",
 	}, cli.BindID)
 }
 
-func printDeal(t *cli.Terminal, d api.Deal) {
+func printDeal(t *cli.Terminal, d marketapi.Deal) {
 	status := t.Word(d.Status)
 	payment := ""
 	reserved := ""
@@ -103,7 +103,7 @@ func printDeal(t *cli.Terminal, d api.Deal) {
 }
 
 // describeVerdict returns a review's recommendation, or why it cannot be read.
-func describeVerdict(t *cli.Terminal, r api.Review) (verdict string) {
+func describeVerdict(t *cli.Terminal, r marketapi.Review) (verdict string) {
 	switch {
 	case r.Recommends == nil:
 		verdict = t.Cell(r.State)
@@ -119,12 +119,12 @@ func describeVerdict(t *cli.Terminal, r api.Review) (verdict string) {
 }
 
 func dealReviewsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ReviewsRoute, printReviews, &cobra.Command{
+	return cli.ListCmd(t, marketapi.ReviewsRoute, printReviews, &cobra.Command{
 		Use: "reviews [WHO]", Short: "List the reviews of a person",
 	}, cli.BindWho)
 }
 
-func printReviews(t *cli.Terminal, out api.ReviewsResponse) {
+func printReviews(t *cli.Terminal, out marketapi.ReviewsResponse) {
 	var rows [][]string
 	for _, r := range out.Reviews {
 		rows = append(rows, []string{
@@ -136,16 +136,16 @@ func printReviews(t *cli.Terminal, out api.ReviewsResponse) {
 }
 
 func dealCalendarCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.CalendarRoute, printCalendar, &cobra.Command{
+	return cli.ListCmd(t, marketapi.CalendarRoute, printCalendar, &cobra.Command{
 		Use: "calendar [LISTING]", Short: "List your bookings, or those of a listing",
 		Annotations: cli.ListOf("Bookings", "Sales"),
-	}, func(q *api.CalendarRequest, in *cli.Inputs) {
+	}, func(q *marketapi.CalendarRequest, in *cli.Inputs) {
 		in.Optional(&q.Listing)
 		in.StringVar(&q.Month, "month", "", "a month, such as 2027-01 (default: this one)")
 	})
 }
 
-func printCalendar(t *cli.Terminal, out api.CalendarResponse) {
+func printCalendar(t *cli.Terminal, out marketapi.CalendarResponse) {
 	var rows [][]string
 	for _, d := range out.Bookings {
 		starts, ends := formatBooking(t, d)
@@ -155,7 +155,7 @@ func printCalendar(t *cli.Terminal, out api.CalendarResponse) {
 		})
 	}
 	for _, b := range out.Sales {
-		starts, ends := formatBooking(t, api.Deal{From: b.From, Until: b.Until})
+		starts, ends := formatBooking(t, marketapi.Deal{From: b.From, Until: b.Until})
 		rows = append(rows, []string{t.ID(b.Sale.String()), starts, ends, cli.Line(b.Title), b.Quantity, b.Reference})
 	}
 	t.PrintTable([]string{"ID", "STARTS", "ENDS", "TITLE", "QUANTITY", "RECIPIENT"}, rows)

@@ -8,6 +8,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func eraseCmd(t *cli.Terminal) *cobra.Command {
@@ -22,7 +23,7 @@ Erasing someone else's content requires a proposal. Proposals themselves cannot 
 		Example: `coop erase k3fabcde
 coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 		RunE: func(c *cobra.Command, a []string) error {
-			e, err := cli.CallRoute(t, c.Context(), api.ErasureRoute, api.IDRequest{ID: a[0]})
+			e, err := cli.CallRoute(t, c.Context(), marketapi.ErasureRoute, api.IDRequest{ID: a[0]})
 			if err == nil && e.Mine && !e.ReliedOn && e.By == nil { // otherwise the node refuses, with its own reason
 				err = confirmErasure(t, e, yes)
 			}
@@ -41,7 +42,7 @@ coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 	return c
 }
 
-func confirmErasure(t *cli.Terminal, e api.ErasureResponse, yes bool) error {
+func confirmErasure(t *cli.Terminal, e marketapi.ErasureResponse, yes bool) error {
 	if !t.JSON && !t.Quiet {
 		t.Note("! after %.60q is erased, this will remain:", cli.Line(cmp.Or(e.Title, e.Text, e.ID.Short())))
 		for _, s := range e.Stays {

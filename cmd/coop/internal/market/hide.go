@@ -6,6 +6,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func hideCmd(t *cli.Terminal) *cobra.Command {
@@ -25,7 +26,7 @@ Nothing is deleted. To see hidden items, use "coop listing list --hidden",
 				return t.Sign(c.Context(), cmd, "hidden for everyone",
 					t.Tr("to undo this: coop unhide --for-all %s", cmd.ID))
 			}
-			return hideLocally(t, c, api.HideRequest{ID: cmd.ID}, t.Tr("hidden on this computer"))
+			return hideLocally(t, c, marketapi.HideRequest{ID: cmd.ID}, t.Tr("hidden on this computer"))
 		},
 	}
 	c.Flags().StringVar(&cmd.Why, "from-all", "", "hide it for everyone, with this reason (moderators only)")
@@ -40,13 +41,14 @@ func unhideCmd(t *cli.Terminal) *cobra.Command {
 			if all {
 				return t.Sign(c.Context(), market.Show{ID: a[0]}, "visible to everyone again")
 			}
-			return hideLocally(t, c, api.HideRequest{ID: a[0], Show: true}, t.Tr("visible on this computer again"))
+			return hideLocally(t, c, marketapi.HideRequest{ID: a[0], Show: true},
+				t.Tr("visible on this computer again"))
 		},
 	}
 	c.Flags().BoolVar(&all, "for-all", false, "unhide it for everyone (moderators only)")
 	return c
 }
 
-func hideLocally(t *cli.Terminal, c *cobra.Command, q api.HideRequest, did string) error {
-	return cli.CallAndPrint(t, c.Context(), api.HideRoute, q, func(api.Nothing) { t.Note("✓ %s", did) })
+func hideLocally(t *cli.Terminal, c *cobra.Command, q marketapi.HideRequest, did string) error {
+	return cli.CallAndPrint(t, c.Context(), marketapi.HideRoute, q, func(api.Nothing) { t.Note("✓ %s", did) })
 }

@@ -7,11 +7,11 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func historyCmd(t *cli.Terminal) *cobra.Command {
-	var q api.TextRequest
+	var q marketapi.TextRequest
 	var words bool
 	c := &cobra.Command{
 		Use: "history ID", Short: "Show the edit history of a listing, a draft or a proposal",
@@ -26,12 +26,12 @@ an edit with --at to see that version, or with --since to see what has changed s
 					return cli.ErrCombined("--limit", "--words/--at/--since")
 				}
 				q.ID = a[0]
-				return cli.CallAndPrint(t, c.Context(), api.TextRoute, q, func(out api.TextResponse) {
+				return cli.CallAndPrint(t, c.Context(), marketapi.TextRoute, q, func(out marketapi.TextResponse) {
 					printVersion(t, out, words, q.Since != "")
 				})
 			}
-			return cli.PrintAllPages(t, c.Context(), api.HistoryRoute, api.HistoryRequest{ID: a[0]},
-				func(out api.HistoryResponse) {
+			return cli.PrintAllPages(t, c.Context(), marketapi.HistoryRoute, marketapi.HistoryRequest{ID: a[0]},
+				func(out marketapi.HistoryResponse) {
 					printHistory(t, cli.Limited(t, out).Edits)
 				})
 		},
@@ -43,7 +43,7 @@ an edit with --at to see that version, or with --since to see what has changed s
 }
 
 // printVersion prints a version of a document, or its authorship if words is set, or its changes if since is set.
-func printVersion(t *cli.Terminal, a api.TextResponse, words, since bool) {
+func printVersion(t *cli.Terminal, a marketapi.TextResponse, words, since bool) {
 	switch {
 	case words:
 		var rows [][]string
@@ -69,7 +69,7 @@ func printVersion(t *cli.Terminal, a api.TextResponse, words, since bool) {
 }
 
 // printHistory prints one row per change. On a terminal, where texts do not fit in a row, it prints a block per edit.
-func printHistory(t *cli.Terminal, edits []api.Revision) {
+func printHistory(t *cli.Terminal, edits []marketapi.Revision) {
 	var rows [][]string
 	for _, e := range edits {
 		when := t.OptionalTime(e.Time)

@@ -14,7 +14,7 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/internal/parse"
 	"coop/node/service/market"
-	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 func listingCmd(t *cli.Terminal) *cobra.Command {
@@ -25,7 +25,7 @@ func listingCmd(t *cli.Terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		listingAddCmd(t), listingListCmd(t),
-		cli.QueryCmd(t, api.ListingRoute, PrintListing, &cobra.Command{
+		cli.QueryCmd(t, marketapi.ListingRoute, PrintListing, &cobra.Command{
 			Use: "show ID", Short: "Show a listing and its comments",
 			ValidArgsFunction: t.CompleteWith(completeListings),
 		}, cli.BindID),
@@ -176,10 +176,10 @@ func listingEditCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func listingListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ListingsRoute, printFoundListings, &cobra.Command{
+	return cli.ListCmd(t, marketapi.ListingsRoute, printFoundListings, &cobra.Command{
 		Use: "list", Short: "Browse and search listings", Aliases: []string{"ls"},
 		Example: "coop listing list --search bread --sort price",
-	}, func(q *api.ListingsRequest, in *cli.Inputs) {
+	}, func(q *marketapi.ListingsRequest, in *cli.Inputs) {
 		in.StringVar(&q.Search, "search", "", "show listings that contain all of these words")
 		in.StringVar(&q.Kind, "kind", "", "filter by kind: offer or need")
 		in.StringVar(&q.Category, "category", "", "filter by category")
@@ -190,17 +190,17 @@ func listingListCmd(t *cli.Terminal) *cobra.Command {
 		in.BoolVar(&q.Hidden, "hidden", false, "include hidden listings")
 		in.StringVar(&q.Sort, "sort", "", "sort by title, newest or price (default: title)")
 		in.OneOf("kind", string(listing.Offer), string(listing.Need))
-		in.OneOf("sort", api.SortTitle, api.SortNewest, api.SortPrice)
+		in.OneOf("sort", marketapi.SortTitle, marketapi.SortNewest, marketapi.SortPrice)
 	})
 }
 
-func printFoundListings(t *cli.Terminal, out api.ListingsResponse) {
+func printFoundListings(t *cli.Terminal, out marketapi.ListingsResponse) {
 	PrintListings(t, out.Listings)
 	t.Warn(out.Incomplete)
 }
 
 // PrintListings prints a table of listings.
-func PrintListings(t *cli.Terminal, all []api.Listing) {
+func PrintListings(t *cli.Terminal, all []marketapi.Listing) {
 	var rows [][]string
 	for _, l := range all {
 		rows = append(rows, []string{
@@ -211,13 +211,13 @@ func PrintListings(t *cli.Terminal, all []api.Listing) {
 	}
 	t.PrintTable([]string{"ID", "KIND", "TITLE", "PRICE", "CATEGORY", "BY", "STATUS"}, rows)
 	t.Note(cli.Pluralize(len(rows), "%d listing", "%d listings"), len(rows))
-	if slices.ContainsFunc(all, func(l api.Listing) bool { return l.Apart != nil }) {
+	if slices.ContainsFunc(all, func(l marketapi.Listing) bool { return l.Apart != nil }) {
 		t.Note("  next: to review conflicting edits: coop listing show ID")
 	}
 }
 
 // listingStatus describes the state of a listing, with each part worded by [cli.Terminal.Cell] or [cli.Terminal.Word].
-func listingStatus(l api.Listing, word func(string) string) string {
+func listingStatus(l marketapi.Listing, word func(string) string) string {
 	if l.Erasing {
 		return word("to be erased")
 	}
@@ -235,7 +235,7 @@ func listingStatus(l api.Listing, word func(string) string) string {
 }
 
 // PrintListing prints one listing with its comments.
-func PrintListing(t *cli.Terminal, l api.Listing) {
+func PrintListing(t *cli.Terminal, l marketapi.Listing) {
 	fmt.Fprintf(t.Out, "%s: %s\n", t.Word(l.Kind), cli.Line(l.Title))
 	t.PrintFields("price", formatPrice(t, l.Price), "quantity", l.Quantity, "category", l.Category,
 		"tags", strings.Join(l.ShownTags(), ", "), "place", l.Place, "photos", shared.DescribePhotos(t, l),
@@ -264,7 +264,7 @@ var listingWords = cli.WordTable{
 }
 
 func completeListings(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.ListingsRoute, api.ListingsRequest{})
+	all, err := cli.CallRoute(t, ctx, marketapi.ListingsRoute, marketapi.ListingsRequest{})
 	for _, l := range all.Listings {
 		out = append(out, cobra.CompletionWithDesc(l.ID.Short(), cli.Line(l.Title)))
 	}

@@ -10,6 +10,7 @@ import (
 	"coop/node/start"
 	"coop/node/successor"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 // CopyListings copies the user's open listings from a predecessor.
@@ -37,7 +38,7 @@ func copyPhotos(
 		if b == nil {
 			continue
 		}
-		added, err := cli.CallRoute(t, ctx, api.AddPhotoRoute, api.AddPhotoRequest{Picture: b})
+		added, err := cli.CallRoute(t, ctx, marketapi.AddPhotoRoute, marketapi.AddPhotoRequest{Picture: b})
 		if err != nil {
 			return nil, err
 		}

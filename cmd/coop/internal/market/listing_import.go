@@ -16,11 +16,12 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 // importFlags holds the flags of "listing import".
 type importFlags struct {
-	api.ImportRequest
+	marketapi.ImportRequest
 	columns []string // the values of --map, as FIELD=COLUMN
 	yes     bool
 }
@@ -114,12 +115,14 @@ func importFile(t *cli.Terminal, ctx context.Context, f importFlags, fromInput b
 }
 
 // callImport runs or previews an import. While that takes long, it reports that it is still working.
-func callImport(t *cli.Terminal, ctx context.Context, q api.ImportRequest) (out api.ImportResponse, err error) {
+func callImport(
+	t *cli.Terminal, ctx context.Context, q marketapi.ImportRequest,
+) (out marketapi.ImportResponse, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		done, started := make(chan error, 1), time.Now()
 		go func() {
 			var err error
-			out, err = api.Call(ctx, c, api.ImportRoute, q)
+			out, err = api.Call(ctx, c, marketapi.ImportRoute, q)
 			done <- err
 		}()
 		for tick := time.Tick(cli.ProgressInterval); ; {
@@ -136,7 +139,7 @@ func callImport(t *cli.Terminal, ctx context.Context, q api.ImportRequest) (out 
 	return out, err
 }
 
-func reportImport(t *cli.Terminal, out api.ImportResponse, closeGone bool) {
+func reportImport(t *cli.Terminal, out marketapi.ImportResponse, closeGone bool) {
 	printImportedIDs(t, out.IDs)
 	if len(out.New) == len(out.IDs) && out.Same+len(out.Gone) == 0 {
 		NoteImported(t, len(out.New))
@@ -155,7 +158,7 @@ func NoteImported(t *cli.Terminal, n int) {
 	t.Note(cli.Pluralize(n, "✓ %d listing imported", "✓ %d listings imported"), n)
 }
 
-func importSummary(t *cli.Terminal, out api.ImportResponse, closeGone bool) string {
+func importSummary(t *cli.Terminal, out marketapi.ImportResponse, closeGone bool) string {
 	added := len(out.New)
 	changed := len(out.Changed)
 	missing := len(out.Gone)
@@ -172,7 +175,7 @@ func importSummary(t *cli.Terminal, out api.ImportResponse, closeGone bool) stri
 const maxPreviewRows = 5
 
 // printImportPreview prints what an import would do.
-func printImportPreview(t *cli.Terminal, out api.ImportResponse, closeGone bool) {
+func printImportPreview(t *cli.Terminal, out marketapi.ImportResponse, closeGone bool) {
 	t.Note("%s", importSummary(t, out, closeGone))
 	for _, list := range []struct {
 		what   string
@@ -213,7 +216,7 @@ func printImportChanges(t *cli.Terminal, changes []market.ImportChange) {
 }
 
 // printImportNotes prints the guesses that were made in reading the file, and what was skipped.
-func printImportNotes(t *cli.Terminal, out api.ImportResponse) {
+func printImportNotes(t *cli.Terminal, out marketapi.ImportResponse) {
 	if out.Shown != "" {
 		t.Note("  detected the decimal separator (%s) from %s", t.Word(out.Decimals), out.Shown)
 	}

@@ -11,12 +11,13 @@ import (
 	"coop/crdt/reason"
 	"coop/internal/parse"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 // changePhotos returns a listing's new photos: the existing ones, or those selected by --keep-photos, followed by
 // the added files.
 func changePhotos(t *cli.Terminal, c *cobra.Command, id, keep string, files []string) (*[]string, error) {
-	l, err := cli.CallRoute(t, c.Context(), api.ListingRoute, api.IDRequest{ID: id})
+	l, err := cli.CallRoute(t, c.Context(), marketapi.ListingRoute, api.IDRequest{ID: id})
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +47,7 @@ func exportPhotoCmd(t *cli.Terminal) *cobra.Command {
 		Use: "photo ID FILE", Short: "Export a listing's photo as a JPEG file", Args: cli.Args(cobra.ExactArgs(2)),
 		Long: "Export a listing's photo as a JPEG file\n\n" + cli.NewFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			l, err := cli.CallRoute(t, c.Context(), api.ListingRoute, api.IDRequest{ID: a[0]})
+			l, err := cli.CallRoute(t, c.Context(), marketapi.ListingRoute, api.IDRequest{ID: a[0]})
 			if err != nil {
 				return err
 			}

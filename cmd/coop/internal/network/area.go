@@ -12,6 +12,7 @@ import (
 	"coop/node/service/networks"
 	"coop/node/service/sales"
 	"coop/ui/api"
+	"coop/ui/api/networkapi"
 )
 
 // AddCommands adds the commands of this package. The help lists them with the books.
@@ -21,7 +22,7 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 		Long: "To pay someone in another co-op, give their address to `coop pay`.",
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, api.NetworkRoute, printNetwork, &cobra.Command{
+		cli.QueryCmd(t, networkapi.NetworkRoute, printNetwork, &cobra.Command{
 			Use: "show [NAME]", Short: "Show your address, the co-op's balance and payments on their way",
 		}, cli.BindWho),
 		proposeCmd(t),
@@ -47,7 +48,7 @@ func AddCommands(t *cli.Terminal, root *cobra.Command) {
 			Use: "sync", Short: "Carry payments and listings now, as a delegate", Args: cli.Args(cobra.NoArgs),
 			Long: "Coop does this automatically while it runs. Use this command between two syncs by USB drive.",
 			RunE: func(c *cobra.Command, _ []string) error {
-				return t.CallAndConfirm(c.Context(), api.SyncNetworkRoute, "all that is confirmed was passed on")
+				return t.CallAndConfirm(c.Context(), networkapi.SyncNetworkRoute, "all that is confirmed was passed on")
 			},
 		},
 	)
@@ -112,7 +113,7 @@ func bindAnswer(decline bool) func(*networks.AnswerNetworkRequest, *cli.Inputs) 
 	}
 }
 
-func printNetwork(t *cli.Terminal, a api.NetworkResponse) {
+func printNetwork(t *cli.Terminal, a networkapi.NetworkResponse) {
 	t.PrintFields("name", a.Name, "code", a.Code, "address", a.Address, "balance", t.Sum(a.Balance, a.Unit),
 		"limit", t.Sum(a.Limit, a.Unit), "delegates", cli.JoinNames(a.Delegates), "co-ops", strings.Join(a.Coops, ", "))
 	if a.Code != "" { // scripts search this text for the code, and would find it twice if it had the full code too

@@ -10,6 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // clientWords are the words on screen for clients, visits and kinds of time.
@@ -51,11 +52,11 @@ func addClientCommands(t *cli.Terminal, root *cobra.Command) {
 			in.Required(&cmd.Client, &cmd.Text)
 			in.OrStdin(&cmd.Text)
 		}, "client saved"),
-		cli.ListCmd(t, api.ClientsRoute, printClients, &cobra.Command{Use: "list", Short: "List the clients"},
-			func(q *api.ClientsRequest, in *cli.Inputs) {
+		cli.ListCmd(t, ordersapi.ClientsRoute, printClients, &cobra.Command{Use: "list", Short: "List the clients"},
+			func(q *ordersapi.ClientsRequest, in *cli.Inputs) {
 				in.BoolVar(&q.All, "all", false, "include archived clients")
 			}),
-		cli.QueryCmd(t, api.ClientRoute, printClient, &cobra.Command{Use: "show CLIENT", Short: "Show a client"},
+		cli.QueryCmd(t, ordersapi.ClientRoute, printClient, &cobra.Command{Use: "show CLIENT", Short: "Show a client"},
 			cli.BindID),
 		cli.SignCmd(t, &cobra.Command{
 			Use: "offer LISTING", Short: "Make your listing the co-op's offer, whose bookings become jobs",
@@ -74,7 +75,8 @@ func addClient(t *cli.Terminal, ctx context.Context, cmd work.SaveClient) error 
 	if err != nil {
 		return err
 	}
-	if added, err := cli.CallRoute(t, ctx, api.ClientRoute, api.IDRequest{ID: cmd.Client}); err == nil && !t.JSON {
+	if added, err := cli.CallRoute(t, ctx, ordersapi.ClientRoute,
+		api.IDRequest{ID: cmd.Client}); err == nil && !t.JSON {
 		made.ID = added.ID
 	}
 	return t.PrintSigned(made, "client saved")
@@ -92,7 +94,7 @@ func bindClient(cmd *work.SaveClient, in *cli.Inputs) {
 	cli.FlagOrNil(in, in.String, &cmd.Reference, "reference", "what the client wants on every invoice")
 }
 
-func printClients(t *cli.Terminal, out api.ClientsResponse) {
+func printClients(t *cli.Terminal, out ordersapi.ClientsResponse) {
 	if len(out.Clients) == 0 {
 		t.Note("No clients yet.")
 		return
@@ -110,7 +112,7 @@ func printClients(t *cli.Terminal, out api.ClientsResponse) {
 	t.PrintTable([]string{"ID", "NAME", "PER HOUR", "CURRENCY", "DAYS TO PAY", "STATUS"}, rows)
 }
 
-func printClient(t *cli.Terminal, c api.ClientResponse) {
+func printClient(t *cli.Terminal, c ordersapi.ClientResponse) {
 	fmt.Fprintln(t.Out, cli.Line(c.Name))
 	oneLine := strings.NewReplacer("\n", ", ").Replace
 	fields := []string{
@@ -129,5 +131,5 @@ func printClient(t *cli.Terminal, c api.ClientResponse) {
 	if c.NotesClosed != nil {
 		t.PrintFields(t.Tr("note"), c.NotesClosed.Text)
 	}
-	printJobs(t, api.JobsResponse{Jobs: c.Jobs})
+	printJobs(t, ordersapi.JobsResponse{Jobs: c.Jobs})
 }

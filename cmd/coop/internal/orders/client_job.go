@@ -10,7 +10,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/work"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 func jobCmd(t *cli.Terminal) *cobra.Command {
@@ -37,13 +37,13 @@ func jobCmd(t *cli.Terminal) *cobra.Command {
 				last := cmp.Or(w.Date, time.Now().Format(time.DateOnly))
 				return t.Sign(ctx, work.PlanJob{Job: w.Job, Last: &last}, "job saved")
 			}),
-		cli.ListCmd(t, api.JobsRoute, printJobs, &cobra.Command{Use: "list [CLIENT]", Short: "List the jobs"},
-			func(q *api.JobsRequest, in *cli.Inputs) {
+		cli.ListCmd(t, ordersapi.JobsRoute, printJobs, &cobra.Command{Use: "list [CLIENT]", Short: "List the jobs"},
+			func(q *ordersapi.JobsRequest, in *cli.Inputs) {
 				in.Optional(&q.Client)
 				in.BoolVar(&q.All, "all", false, "include jobs that have ended")
 			}),
-		cli.QueryCmd(t, api.JobRoute, func(t *cli.Terminal, j api.JobResponse) {
-			printVisits(t, api.WeekResponse{Visits: j.Visits})
+		cli.QueryCmd(t, ordersapi.JobRoute, func(t *cli.Terminal, j ordersapi.JobResponse) {
+			printVisits(t, ordersapi.WeekResponse{Visits: j.Visits})
 		},
 			&cobra.Command{Use: "show JOB", Short: "Show a job's next visits"}, cli.BindID),
 	)
@@ -108,15 +108,16 @@ func visitCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func weekCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.WeekRoute, printVisits, &cobra.Command{Use: "week [DAY]", Short: "List a week's visits"},
-		func(q *api.WeekRequest, in *cli.Inputs) {
+	return cli.ListCmd(t, ordersapi.WeekRoute, printVisits,
+		&cobra.Command{Use: "week [DAY]", Short: "List a week's visits"},
+		func(q *ordersapi.WeekRequest, in *cli.Inputs) {
 			in.Optional(&q.Day)
 			in.StringVar(&q.Who, "who", "", "only this worker")
 			in.BoolVar(&q.ToRecord, "to-record", false, "your recent visits that have no hours")
 		})
 }
 
-func printJobs(t *cli.Terminal, out api.JobsResponse) {
+func printJobs(t *cli.Terminal, out ordersapi.JobsResponse) {
 	if len(out.Jobs) == 0 {
 		t.Note("No jobs are planned.")
 		return
@@ -139,7 +140,7 @@ func printJobs(t *cli.Terminal, out api.JobsResponse) {
 	t.PrintTable([]string{"ID", "CLIENT", "WHEN", "TIME", "WEEKS APART", "UNTIL", "WHO", "TITLE"}, rows)
 }
 
-func printVisits(t *cli.Terminal, out api.WeekResponse) {
+func printVisits(t *cli.Terminal, out ordersapi.WeekResponse) {
 	if len(out.Visits) == 0 {
 		t.Note("No visits found.")
 		return

@@ -10,6 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // addHoursCommands adds the commands for hours worked.
@@ -47,20 +48,20 @@ func addHoursCommands(t *cli.Terminal, root *cobra.Command) {
 			in.StringVar(&cmd.Note, "note", "", "what you checked or found")
 		}, "these hours no longer count"),
 		hoursCorrectCmd(t), hoursMonthCmd(t),
-		cli.ListCmd(t, api.HoursRoute, printHours, &cobra.Command{Use: "list [WHO]", Short: "List hours worked"},
-			func(q *api.HoursRequest, in *cli.Inputs) {
+		cli.ListCmd(t, ordersapi.HoursRoute, printHours, &cobra.Command{Use: "list [WHO]", Short: "List hours worked"},
+			func(q *ordersapi.HoursRequest, in *cli.Inputs) {
 				in.Optional(&q.Who)
 				in.BoolVar(&q.ToConfirm, "to-confirm", false, "all entries that wait for your confirmation")
 				in.StringVar(&q.Search, "search", "", "text in the note")
 				in.StringVar(&q.Client, "client", "", "the client that the work was for")
 				in.StringVar(&q.Month, "month", "", "only the hours that count in this month, as YYYY-MM")
 			}),
-		cli.QueryCmd(t, api.HoursEntryRoute, printHoursEntry, &cobra.Command{
+		cli.QueryCmd(t, ordersapi.HoursEntryRoute, printHoursEntry, &cobra.Command{
 			Use: "show ID", Short: "Show an entry of hours and its history",
 		}, cli.BindID),
-		cli.ListCmd(t, api.HoursTotalsRoute, printHoursTotals, &cobra.Command{
+		cli.ListCmd(t, ordersapi.HoursTotalsRoute, printHoursTotals, &cobra.Command{
 			Use: "totals", Short: "Total each member's hours, by default in this financial year",
-		}, func(q *api.HoursTotalsRequest, in *cli.Inputs) {
+		}, func(q *ordersapi.HoursTotalsRequest, in *cli.Inputs) {
 			in.StringVar(&q.From, "from", "", "the first day to count, as YYYY-MM-DD")
 			in.StringVar(&q.To, "until", "", "the last day to count, as YYYY-MM-DD")
 		}),
@@ -88,7 +89,7 @@ func bindHoursKind(kind *string, in *cli.Inputs) {
 
 func clientName(c *api.Item) string { return cli.Line(cmp.Or(c, &api.Item{}).Title) }
 
-func printHours(t *cli.Terminal, out api.HoursResponse) {
+func printHours(t *cli.Terminal, out ordersapi.HoursResponse) {
 	if len(out.Entries) == 0 {
 		t.Note("No hours found.")
 		return
@@ -100,14 +101,14 @@ func printHours(t *cli.Terminal, out api.HoursResponse) {
 			clientName(e.Client), cmp.Or(cli.Line(e.BilledAs), t.Cell(e.Kind)),
 		})
 	}
-	if slices.ContainsFunc(out.Entries, func(e api.HoursEntry) bool { return e.Client != nil || e.Kind != "" }) {
+	if slices.ContainsFunc(out.Entries, func(e ordersapi.HoursEntry) bool { return e.Client != nil || e.Kind != "" }) {
 		t.PrintTable([]string{"ID", "DATE", "NAME", "HOURS", "STATUS", "NOTE", "CLIENT", "KIND"}, rows)
 	} else {
 		t.PrintTable([]string{"ID", "DATE", "NAME", "HOURS", "STATUS", "NOTE", cli.PipeOnly, cli.PipeOnly}, rows)
 	}
 }
 
-func printHoursEntry(t *cli.Terminal, e api.HoursEntryResponse) {
+func printHoursEntry(t *cli.Terminal, e ordersapi.HoursEntryResponse) {
 	fmt.Fprintln(t.Out, cli.Line(e.Who.Name))
 	t.PrintFields(t.Tr("date"), e.Day, t.Tr("worked"), e.Hours, t.Tr("note"), e.Note,
 		t.Tr("client"), clientName(e.Client), t.Tr("kind"), t.Cell(e.Kind), t.Tr("price"), cli.Line(e.BilledAs))
@@ -117,7 +118,7 @@ func printHoursEntry(t *cli.Terminal, e api.HoursEntryResponse) {
 	}
 }
 
-func printHoursTotals(t *cli.Terminal, out api.HoursTotalsResponse) {
+func printHoursTotals(t *cli.Terminal, out ordersapi.HoursTotalsResponse) {
 	var rows [][]string
 	for _, total := range out.Totals {
 		rows = append(rows, []string{cli.Line(total.Who.Name), total.Confirmed.Hours, total.Waiting.Hours})

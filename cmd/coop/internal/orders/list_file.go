@@ -6,6 +6,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // listFormat returns the format of a list that goes to path, or to standard output if path is empty or "-". Without a
@@ -21,7 +22,7 @@ func listFormat(t *cli.Terminal, chosen, path, usage string) (string, error) {
 }
 
 // saveList writes a list to a new file, or to standard output.
-func saveList(t *cli.Terminal, list api.OrderFileResponse, path string) error {
+func saveList(t *cli.Terminal, list ordersapi.OrderFileResponse, path string) error {
 	if isStandardOutput(path) {
 		return t.PrintResult(list, func() { _, _ = t.Out.Write(list.File) })
 	}

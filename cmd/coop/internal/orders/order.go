@@ -11,6 +11,9 @@ import (
 	"coop/node/command"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 )
 
 // addOrderCommands adds the commands for suppliers and collective orders.
@@ -65,10 +68,10 @@ price, as in flour=2@1.80.`,
 				return err
 			}
 			noteHousehold(t, c.Context())
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{Basket: &cmd}); err != nil {
+			if err := askAboutDoubts(t, c.Context(), ordersapi.DoubtsRequest{Basket: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 				if o.Mine == nil {
 					return t.Tr("your basket is now empty")
 				}
@@ -95,11 +98,11 @@ func noteHousehold(t *cli.Terminal, ctx context.Context) {
 		return
 	}
 	// The command itself reports any error.
-	status, _ := cli.CallRoute(t, ctx, api.StatusRoute, api.StatusRequest{})
+	status, _ := cli.CallRoute(t, ctx, allapi.StatusRoute, allapi.StatusRequest{})
 	if status.Me == nil {
 		return
 	}
-	me, _ := cli.CallRoute(t, ctx, api.MemberRoute, api.WhoRequest{Who: status.Me.ID.String()})
+	me, _ := cli.CallRoute(t, ctx, peopleapi.MemberRoute, api.WhoRequest{Who: status.Me.ID.String()})
 	if me.Household != nil {
 		t.Note("! this is your own basket. For your household's, add --on-behalf-of %s", me.Household.ID.Short())
 	}
@@ -107,12 +110,12 @@ func noteHousehold(t *cli.Terminal, ctx context.Context) {
 
 // askAboutDoubts warns of quantities that are probably mistyped. It asks for confirmation only on a terminal, because
 // scripts must go on working.
-func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsRequest) error {
+func askAboutDoubts(t *cli.Terminal, ctx context.Context, q ordersapi.DoubtsRequest) error {
 	if t.JSON || t.Quiet {
 		return nil
 	}
 	// The command itself reports any error.
-	out, _ := cli.CallRoute(t, ctx, api.DoubtsRoute, q)
+	out, _ := cli.CallRoute(t, ctx, ordersapi.DoubtsRoute, q)
 	for _, doubt := range out.Doubts {
 		t.Warn(doubt)
 	}
@@ -127,13 +130,13 @@ func askAboutDoubts(t *cli.Terminal, ctx context.Context, q api.DoubtsRequest) e
 
 // changeOrder executes a command, and confirms it with a sentence about the order afterwards.
 func changeOrder(
-	t *cli.Terminal, ctx context.Context, cmd command.Command, id string, did func(api.OrderResponse) string,
+	t *cli.Terminal, ctx context.Context, cmd command.Command, id string, did func(ordersapi.OrderResponse) string,
 ) error {
 	var made api.CommandResult
-	var o api.OrderResponse
+	var o ordersapi.OrderResponse
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
 		if made, err = c.Do(ctx, cmd); err == nil {
-			o, err = api.Call(ctx, c, api.OrderRoute, api.OrderRequest{ID: id})
+			o, err = api.Call(ctx, c, ordersapi.OrderRoute, ordersapi.OrderRequest{ID: id})
 		}
 		return err
 	})
@@ -148,7 +151,7 @@ func changeOrder(
 }
 
 // printOrderSteps says whether a payment is held back, and tells a buyer what to do next.
-func printOrderSteps(t *cli.Terminal, o api.OrderResponse) {
+func printOrderSteps(t *cli.Terminal, o ordersapi.OrderResponse) {
 	t.Warn(o.Requests)
 	t.Warn(o.Outgrown)
 	for _, warning := range o.BuyerWarnings {

@@ -8,7 +8,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // orderCorrectionCmds returns the commands that correct an order.
@@ -21,7 +21,7 @@ func orderCorrectionCmds(t *cli.Terminal) []*cobra.Command {
 			in.Required(&cmd.Order)
 			in.Remaining(&cmd.Withdraw, 1)
 		}, "articles withdrawn"),
-		cli.ListCmd(t, api.SettlementRoute, printAdjustments, &cobra.Command{
+		cli.ListCmd(t, ordersapi.SettlementRoute, printAdjustments, &cobra.Command{
 			Use: "adjustments ID", Short: "List the refunds and charges that followed a settlement",
 			Annotations: cli.ListOf("Adjustments"),
 		}, cli.BindID),
@@ -89,7 +89,7 @@ that the baskets fill.`,
 				return err
 			}
 			cmd := orders.SetOrderCases{Order: a[0], Cases: cases}
-			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 				return t.Tr("cases saved. The net value is now %s", t.Sum(o.Value, o.Unit))
 			})
 		},
@@ -109,10 +109,10 @@ settlement, the member is asked to accept whatever goes beyond the maximum that 
 				return err
 			}
 			cmd := orders.EnterBasket{Order: a[0], Who: a[1], Lines: lines}
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{Entered: &cmd}); err != nil {
+			if err := askAboutDoubts(t, c.Context(), ordersapi.DoubtsRequest{Entered: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 				return t.Tr("basket saved. The net value is now %s", t.Sum(o.Value, o.Unit))
 			})
 		},
@@ -134,10 +134,10 @@ WHO= without a quantity returns to what the order gives that member.`,
 				return err
 			}
 			cmd := orders.HandOut{Order: a[0], Portions: portions}
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{HandOut: &cmd}); err != nil {
+			if err := askAboutDoubts(t, c.Context(), ordersapi.DoubtsRequest{HandOut: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 				return t.Tr("portions saved. The members will pay %s", t.Sum(o.Charged, o.Unit))
 			})
 		},
@@ -183,7 +183,7 @@ coop order adjust k3fabcde "Flour was cheaper" --article flour --refund-each 0.2
 
 // adjustOrder shows what an adjustment does, and signs it once the user has confirmed it.
 func adjustOrder(t *cli.Terminal, ctx context.Context, cmd orders.AdjustOrder, look, yes bool) error {
-	preview, err := cli.CallRoute(t, ctx, api.AdjustmentPreviewRoute, cmd)
+	preview, err := cli.CallRoute(t, ctx, ordersapi.AdjustmentPreviewRoute, cmd)
 	if err != nil {
 		return err
 	}
@@ -218,7 +218,7 @@ func adjustOrder(t *cli.Terminal, ctx context.Context, cmd orders.AdjustOrder, l
 	return t.Sign(ctx, cmd, "amounts recorded")
 }
 
-func noteAdjustment(t *cli.Terminal, preview api.AdjustmentPreviewResponse) {
+func noteAdjustment(t *cli.Terminal, preview ordersapi.AdjustmentPreviewResponse) {
 	for _, l := range preview.Lines {
 		switch name := cli.Line(l.Who.Name); {
 		case l.SetOff != "":
@@ -236,14 +236,14 @@ func noteAdjustment(t *cli.Terminal, preview api.AdjustmentPreviewResponse) {
 	t.Warn(preview.Doubt)
 }
 
-func noteSetOff(t *cli.Terminal, l api.AdjustmentLine, unit string) {
+func noteSetOff(t *cli.Terminal, l ordersapi.AdjustmentLine, unit string) {
 	if l.SetOff != "" {
 		t.Note("%s is asked to pay %s less, and gets %s back", cli.Line(l.Who.Name), t.Sum(l.SetOff, unit),
 			t.Sum(l.Refunded, unit))
 	}
 }
 
-func printAdjustments(t *cli.Terminal, out api.SettlementResponse) {
+func printAdjustments(t *cli.Terminal, out ordersapi.SettlementResponse) {
 	var rows [][]string
 	for _, a := range out.Adjustments {
 		rows = append(rows, []string{t.When(a.Time), cli.Line(a.Who.Name), t.Amount(a.Amount, a.Unit),

@@ -7,7 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // orderOwedCmd returns the commands for the amounts that go beyond a basket's maximum.
@@ -18,9 +18,9 @@ func orderOwedCmd(t *cli.Terminal) *cobra.Command {
 If they dispute it, a buyer can waive it or ask again.`,
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.DebtsRoute, printDebts, &cobra.Command{
+		cli.ListCmd(t, ordersapi.DebtsRoute, printDebts, &cobra.Command{
 			Use: "list [ORDER]", Short: "List what you owe for orders, latest first",
-		}, func(q *api.DebtsRequest, in *cli.Inputs) {
+		}, func(q *ordersapi.DebtsRequest, in *cli.Inputs) {
 			in.Optional(&q.Order)
 			in.BoolVar(&q.Everyone, "everyone", false, "include what other members owe")
 			in.BoolVar(&q.Ended, "all", false, "include amounts that were paid or waived")
@@ -49,14 +49,14 @@ If they dispute it, a buyer can waive it or ask again.`,
 	return c
 }
 
-func printDebts(t *cli.Terminal, out api.DebtsResponse) {
+func printDebts(t *cli.Terminal, out ordersapi.DebtsResponse) {
 	var rows [][]string
 	for _, d := range out.Debts {
 		rows = append(rows, []string{t.ID(d.ID.String()), cli.Line(d.Who.Name), t.Amount(d.Amount, d.Unit),
 			debtStatus(t, d.Status), cli.Line(d.Title), cli.Line(d.Reason), cli.Line(d.Answer)})
 	}
 	t.PrintTable([]string{"ID", "MEMBER", "AMOUNT", "STATUS", "FOR", "REASON", "ANSWER"}, rows)
-	if slices.ContainsFunc(out.Debts, func(d api.OrderDebt) bool { return d.MayAnswer }) {
+	if slices.ContainsFunc(out.Debts, func(d ordersapi.OrderDebt) bool { return d.MayAnswer }) {
 		t.Note("to answer: coop order owed accept ID, or coop order owed dispute ID")
 	}
 }

@@ -10,6 +10,8 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/ordersapi"
 )
 
 func orderPriceCmd(t *cli.Terminal) *cobra.Command {
@@ -34,17 +36,18 @@ func orderCloseCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "close ID", Short: "Close an order and work out the cases to buy", Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			return changeOrder(t, c.Context(), orders.CloseOrder{Order: a[0]}, a[0], func(o api.OrderResponse) string {
-				if o.Status == "failed" {
-					return t.Tr("the order failed: %s is below the minimum of %s, so nobody is charged",
-						t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
-				}
-				if o.BelowMinimum {
-					return t.Tr("order closed with %s, below the minimum of %s. It waits for your decision",
-						t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
-				}
-				return t.Tr("order closed with a net value of %s", t.Sum(o.Value, o.Unit))
-			})
+			return changeOrder(t, c.Context(), orders.CloseOrder{Order: a[0]}, a[0],
+				func(o ordersapi.OrderResponse) string {
+					if o.Status == "failed" {
+						return t.Tr("the order failed: %s is below the minimum of %s, so nobody is charged",
+							t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
+					}
+					if o.BelowMinimum {
+						return t.Tr("order closed with %s, below the minimum of %s. It waits for your decision",
+							t.Sum(o.Value, o.Unit), t.Sum(o.Minimum, o.Unit))
+					}
+					return t.Tr("order closed with a net value of %s", t.Sum(o.Value, o.Unit))
+				})
 		},
 	}
 }
@@ -56,7 +59,7 @@ func orderCancelCmd(t *cli.Terminal) *cobra.Command {
 		in.Required(&cmd.Order)
 		in.BoolVar(&cmd.Later, "later", false, "also stop repeating it, and cancel its later orders that are open")
 	}, func(ctx context.Context, cmd orders.CancelOrder) error {
-		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string {
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 			if o.Repeat != nil {
 				return t.Tr("order cancelled. It still repeats; to stop that: coop order edit %s --repeat=false",
 					o.ID.Short())
@@ -87,10 +90,10 @@ settled, you can run the command again to replace the delivery, or with --add to
 			for i := range cmd.Arrivals {
 				cmd.Arrivals[i].WithTax = withTax
 			}
-			if err := askAboutDoubts(t, c.Context(), api.DoubtsRequest{Delivery: &cmd}); err != nil {
+			if err := askAboutDoubts(t, c.Context(), ordersapi.DoubtsRequest{Delivery: &cmd}); err != nil {
 				return err
 			}
-			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
+			return changeOrder(t, c.Context(), cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 				return t.Tr("delivery recorded. The members will pay %s", t.Sum(o.Charged, o.Unit))
 			})
 		},
@@ -142,10 +145,10 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 					return err
 				}
 			}
-			err = changeOrder(t, c.Context(), cmd, cmd.Order, func(o api.OrderResponse) string {
+			err = changeOrder(t, c.Context(), cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 				return t.Tr("order settled. The members paid %s", t.Sum(o.Charged, o.Unit))
 			})
-			leftOver := func(a api.OrderArticle) bool { return a.Surplus != "0" }
+			leftOver := func(a ordersapi.OrderArticle) bool { return a.Surplus != "0" }
 			if err == nil && slices.ContainsFunc(o.Articles, leftOver) {
 				t.Note("to put the leftovers on the shelf: coop shelf surplus %s", o.ID.Short())
 			}
@@ -160,14 +163,14 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 // reviewSettlement returns the order as it would be settled, and what its supplier gets. It binds w to its totals.
 func reviewSettlement(
 	t *cli.Terminal, ctx context.Context, cmd *orders.SettleOrder,
-) (o api.OrderResponse, cost string, err error) {
+) (o ordersapi.OrderResponse, cost string, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
 		if err := c.Try(ctx, *cmd); err != nil {
 			return err
 		}
-		money, err := api.Call(ctx, c, api.SettlementRoute, api.IDRequest{ID: cmd.Order})
+		money, err := api.Call(ctx, c, ordersapi.SettlementRoute, api.IDRequest{ID: cmd.Order})
 		if err == nil {
-			o, err = api.Call(ctx, c, api.OrderRoute, api.OrderRequest{ID: cmd.Order, Members: true})
+			o, err = api.Call(ctx, c, ordersapi.OrderRoute, ordersapi.OrderRequest{ID: cmd.Order, Members: true})
 		}
 		cmd.Charged = o.Charged
 		cmd.Gross = o.Gross
@@ -176,7 +179,7 @@ func reviewSettlement(
 		if err != nil {
 			return err
 		}
-		summary, err := api.Call(ctx, c, api.InvoiceSummaryRoute, api.IDRequest{ID: cmd.Order})
+		summary, err := api.Call(ctx, c, booksapi.InvoiceSummaryRoute, api.IDRequest{ID: cmd.Order})
 		cost, o.Margin = summary.SupplierGets, summary.Difference
 		return err
 	})
@@ -184,7 +187,7 @@ func reviewSettlement(
 }
 
 // noteOwedAmounts lists what members would be asked to accept.
-func noteOwedAmounts(t *cli.Terminal, o api.OrderResponse) {
+func noteOwedAmounts(t *cli.Terminal, o ordersapi.OrderResponse) {
 	for _, m := range o.Members {
 		if strings.Trim(m.Owed, "0.") != "" {
 			t.Note("! %s is charged %s, and is asked to accept %s more", cli.Line(m.Who.Name), t.Sum(m.Charge, o.Unit),
@@ -193,7 +196,7 @@ func noteOwedAmounts(t *cli.Terminal, o api.OrderResponse) {
 	}
 }
 
-func printSettlement(t *cli.Terminal, o api.OrderResponse, cost string) error {
+func printSettlement(t *cli.Terminal, o ordersapi.OrderResponse, cost string) error {
 	return t.PrintResult(o, func() {
 		printOrderAmounts(t, o)
 		t.Note("the members pay %s, the goods cost %s, and the co-op keeps %s",
@@ -217,8 +220,9 @@ func orderRefundCmd(t *cli.Terminal) *cobra.Command {
 			if cmd.Code, cmd.Count, err = cli.CutAssignment(a[2], "CODE=COUNT"); err != nil {
 				return err
 			}
-			return signRefund(t, c.Context(), cmd, t.Tr("refund sent"), api.OrderRoute, api.OrderRequest{ID: cmd.Order},
-				func(o api.OrderResponse) *api.Localized { return o.Held })
+			return signRefund(t, c.Context(), cmd, t.Tr("refund sent"), ordersapi.OrderRoute,
+				ordersapi.OrderRequest{ID: cmd.Order},
+				func(o ordersapi.OrderResponse) *api.Localized { return o.Held })
 		},
 	}
 	c.Flags().BoolVar(&cmd.Empties, "empties", false, "refund only the deposit of returned containers")
@@ -241,7 +245,7 @@ func orderEmptiesCmd(t *cli.Terminal) *cobra.Command {
 				return err
 			}
 			for _, cost := range waitingCosts(t, c.Context()) {
-				if !slices.ContainsFunc(before, func(old api.Cost) bool { return old.ID == cost.ID }) {
+				if !slices.ContainsFunc(before, func(old booksapi.Cost) bool { return old.ID == cost.ID }) {
 					t.Note("a refund of %s awaits approval", t.Sum(cost.Amount, cost.Unit))
 				}
 			}
@@ -251,7 +255,7 @@ func orderEmptiesCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // waitingCosts returns the latest costs that await approval.
-func waitingCosts(t *cli.Terminal, ctx context.Context) []api.Cost {
-	out, _ := cli.CallRoute(t, ctx, api.CostsRoute, api.CostsRequest{Open: true})
-	return slices.DeleteFunc(out.Costs, func(c api.Cost) bool { return c.Status != "waiting" })
+func waitingCosts(t *cli.Terminal, ctx context.Context) []booksapi.Cost {
+	out, _ := cli.CallRoute(t, ctx, booksapi.CostsRoute, booksapi.CostsRequest{Open: true})
+	return slices.DeleteFunc(out.Costs, func(c booksapi.Cost) bool { return c.Status != "waiting" })
 }

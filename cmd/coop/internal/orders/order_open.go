@@ -7,11 +7,11 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 func orderOpenCmd(t *cli.Terminal) *cobra.Command {
-	var q api.OpenOrderRequest
+	var q ordersapi.OpenOrderRequest
 	var file supplierFileFlags
 	c := &cobra.Command{
 		Use: "open [FILE|-] [--supplier NAME]", Short: "Open an order from a price list or a catalogue",
@@ -24,7 +24,7 @@ For the columns of a price list, see: coop supplier import --help`,
 			if q.SupplierFile, err = file.read(t, a); err != nil {
 				return err
 			}
-			return cli.CallAndPrint(t, c.Context(), api.OpenOrderRoute, q, func(out api.StockedResponse) {
+			return cli.CallAndPrint(t, c.Context(), ordersapi.OpenOrderRoute, q, func(out ordersapi.StockedResponse) {
 				printOpenedOrders(t, out)
 			})
 		},
@@ -48,7 +48,7 @@ For the columns of a price list, see: coop supplier import --help`,
 	return c
 }
 
-func printOpenedOrders(t *cli.Terminal, out api.StockedResponse) {
+func printOpenedOrders(t *cli.Terminal, out ordersapi.StockedResponse) {
 	for _, o := range out.Orders {
 		if o.ID == nil {
 			t.Note(cli.Pluralize(o.Articles, "would open %q with %d article", "would open %q with %d articles"),

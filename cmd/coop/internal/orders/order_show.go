@@ -11,18 +11,18 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 func orderListCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.OrdersRoute, printOrders, &cobra.Command{
+	return cli.ListCmd(t, ordersapi.OrdersRoute, printOrders, &cobra.Command{
 		Use: "list", Short: "List orders, latest first",
-	}, func(q *api.OrdersRequest, in *cli.Inputs) {
+	}, func(q *ordersapi.OrdersRequest, in *cli.Inputs) {
 		in.BoolVar(&q.Active, "open", false, "list only orders that are in progress")
 	})
 }
 
-func printOrders(t *cli.Terminal, out api.OrdersResponse) {
+func printOrders(t *cli.Terminal, out ordersapi.OrdersResponse) {
 	var rows [][]string
 	for _, o := range out.Orders {
 		rows = append(rows, []string{t.ID(o.ID.String()), cli.Line(o.Title), orderStatus(t, o.Status),
@@ -33,19 +33,19 @@ func printOrders(t *cli.Terminal, out api.OrdersResponse) {
 
 func orderShowCmd(t *cli.Terminal) *cobra.Command {
 	var list string
-	q := api.OrderRequest{Members: true}
+	q := ordersapi.OrderRequest{Members: true}
 	c := &cobra.Command{
 		Use: "show ID", Short: "Show an order with its articles, or one of its lists",
 		Args: cli.Args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			if err := cli.CheckOneOf("list", list, api.OrderLists()...); err != nil {
+			if err := cli.CheckOneOf("list", list, ordersapi.OrderLists()...); err != nil {
 				return err
 			}
 			q.ID = a[0]
 			if list != "" && (q.Page != 0 || q.Search+q.Category+q.Only != "") {
 				return cli.UsageError("usage: %s", "coop order show ID --list LIST")
 			}
-			return cli.CallAndPrint(t, c.Context(), api.OrderRoute, q, func(o api.OrderResponse) {
+			return cli.CallAndPrint(t, c.Context(), ordersapi.OrderRoute, q, func(o ordersapi.OrderResponse) {
 				printOrderList(t, o, list)
 			})
 		},
@@ -62,8 +62,8 @@ func orderListFlag(c *cobra.Command, list *string) {
 	c.Flags().StringVar(list, "list", "", "supplier (what to order), members or articles (packing lists), or amounts")
 }
 
-func printOrderList(t *cli.Terminal, o api.OrderResponse, list string) {
-	var shares []api.Share
+func printOrderList(t *cli.Terminal, o ordersapi.OrderResponse, list string) {
+	var shares []ordersapi.Share
 	switch list {
 	case "":
 		printOrder(t, o)
@@ -103,7 +103,7 @@ func printOrderList(t *cli.Terminal, o api.OrderResponse, list string) {
 }
 
 // articleName returns an article's name with its measure.
-func articleName(a api.Article) string {
+func articleName(a ordersapi.Article) string {
 	if a.Measure == "" {
 		return cli.Line(a.Name)
 	}
@@ -118,7 +118,7 @@ func formatWantedQuantity(t *cli.Terminal, count, tolerance string, weighed bool
 	return t.Number(count) + "+" + t.Quantity(tolerance, weighed)
 }
 
-func printOrder(t *cli.Terminal, o api.OrderResponse) {
+func printOrder(t *cli.Terminal, o ordersapi.OrderResponse) {
 	if t.Quiet {
 		fmt.Fprintln(t.Out, o.ID)
 		return
@@ -153,7 +153,7 @@ func printOrder(t *cli.Terminal, o api.OrderResponse) {
 			t.Quantity(a.Case, a.Weighed), t.Quantity(a.Ordered, a.Weighed), filling, mine})
 	}
 	t.PrintTable([]string{"CODE", "ARTICLE", "PRICE", "CASE", "ORDERED", "NEXT CASE", "YOU"}, rows)
-	for _, b := range *cmp.Or(o.Breaks, &[]api.OrderBreak{}) {
+	for _, b := range *cmp.Or(o.Breaks, &[]ordersapi.OrderBreak{}) {
 		t.Note("the series skips the days from %s to %s", b.First, b.Last)
 	}
 	switch printBasketWarnings(t, o); {
@@ -169,7 +169,7 @@ func printOrder(t *cli.Terminal, o api.OrderResponse) {
 }
 
 // shareOwner returns a member's name or a sale's reference, and a customer's name if it is known.
-func shareOwner(s api.Share) (key, customer string) {
+func shareOwner(s ordersapi.Share) (key, customer string) {
 	if name, named := strings.CutSuffix(s.Who.Name, " · "+s.Reference); named && s.Reference != "" {
 		return s.Reference, cli.Line(name)
 	}
@@ -177,7 +177,7 @@ func shareOwner(s api.Share) (key, customer string) {
 }
 
 // shareQuantity formats what somebody gets. A terminal also shows what it measured, and whether it was collected.
-func shareQuantity(t *cli.Terminal, s api.Share) string {
+func shareQuantity(t *cli.Terminal, s ordersapi.Share) string {
 	quantity := t.Quantity(s.Quantity, s.Weighed)
 	if t.TTY && s.Measured != "" {
 		quantity += " (" + t.Number(s.Measured) + " " + s.MeasuredIn + ")"
@@ -188,13 +188,13 @@ func shareQuantity(t *cli.Terminal, s api.Share) string {
 	return quantity
 }
 
-func printOrderShares(t *cli.Terminal, shares []api.Share, unit string) {
+func printOrderShares(t *cli.Terminal, shares []ordersapi.Share, unit string) {
 	var rows [][]string
 	for _, s := range shares {
 		key, customer := shareOwner(s)
 		name := cli.Line(s.Name)
 		if t.TTY {
-			name = articleName(api.Article{Name: s.Name, Measure: s.Measure})
+			name = articleName(ordersapi.Article{Name: s.Name, Measure: s.Measure})
 		}
 		rows = append(rows, []string{key, cli.Line(s.Code), name,
 			formatWantedQuantity(t, s.Count, s.Tolerance, s.Weighed), shareQuantity(t, s),
@@ -203,7 +203,7 @@ func printOrderShares(t *cli.Terminal, shares []api.Share, unit string) {
 	t.PrintTable([]string{"MEMBER", "CODE", "ARTICLE", "ORDERED", "GETS", "AMOUNT", "PRICE", "CUSTOMER"}, rows)
 }
 
-func printOrderAmounts(t *cli.Terminal, o api.OrderResponse) {
+func printOrderAmounts(t *cli.Terminal, o ordersapi.OrderResponse) {
 	var rows [][]string
 	for _, m := range o.Members {
 		rows = append(rows, []string{cli.Line(m.Who.Name), t.Amount(m.Charge, o.Unit), t.Amount(m.Refunded, o.Unit),
@@ -213,11 +213,11 @@ func printOrderAmounts(t *cli.Terminal, o api.OrderResponse) {
 }
 
 func showBasket(t *cli.Terminal, ctx context.Context, id string) error {
-	o, err := cli.CallRoute(t, ctx, api.OrderRoute, api.OrderRequest{ID: id})
+	o, err := cli.CallRoute(t, ctx, ordersapi.OrderRoute, ordersapi.OrderRequest{ID: id})
 	if err != nil {
 		return err
 	}
-	mine := cmp.Or(o.Mine, &api.OrderMember{Shares: []api.Share{}})
+	mine := cmp.Or(o.Mine, &ordersapi.OrderMember{Shares: []ordersapi.Share{}})
 	return t.PrintResult(mine, func() {
 		printOrderShares(t, mine.Shares, o.Unit)
 		printBasketTotals(t, o)
@@ -226,7 +226,7 @@ func showBasket(t *cli.Terminal, ctx context.Context, id string) error {
 }
 
 // printBasketTotals says what the user's basket will cost, or did.
-func printBasketTotals(t *cli.Terminal, o api.OrderResponse) {
+func printBasketTotals(t *cli.Terminal, o ordersapi.OrderResponse) {
 	m := o.Mine
 	sum := func(n string) string { return t.Sum(n, o.Unit) }
 	isZero := func(n string) bool { return strings.Trim(n, "0.") == "" }
@@ -259,7 +259,7 @@ func printBasketTotals(t *cli.Terminal, o api.OrderResponse) {
 	}
 }
 
-func printBasketWarnings(t *cli.Terminal, o api.OrderResponse) {
+func printBasketWarnings(t *cli.Terminal, o ordersapi.OrderResponse) {
 	for _, why := range o.Warnings {
 		t.Note("! %s", cli.FormatMessage(why))
 	}
@@ -269,7 +269,7 @@ func printBasketWarnings(t *cli.Terminal, o api.OrderResponse) {
 }
 
 func orderExportCmd(t *cli.Terminal) *cobra.Command {
-	var q api.OrderFileRequest
+	var q ordersapi.OrderFileRequest
 	c := &cobra.Command{
 		Use: "export ID [FILE]", Short: "Save an order's lists as CSV or xlsx", Args: cli.Args(cobra.RangeArgs(1, 2)),
 		Long: `Writes a list to a new file, or as CSV to standard output. A CSV file holds one list, by default
@@ -285,7 +285,7 @@ is free of members' names.`,
 			if q.Format, err = listFormat(t, q.Format, path, "coop order export ID FILE.xlsx"); err != nil {
 				return err
 			}
-			list, err := cli.CallRoute(t, c.Context(), api.OrderFileRoute, q)
+			list, err := cli.CallRoute(t, c.Context(), ordersapi.OrderFileRoute, q)
 			if err != nil {
 				return err
 			}

@@ -11,6 +11,7 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 func supplierCmd(t *cli.Terminal) *cobra.Command {
@@ -19,13 +20,13 @@ func supplierCmd(t *cli.Terminal) *cobra.Command {
 		Aliases: []string{"suppliers"},
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.SuppliersRoute, printSuppliers, &cobra.Command{
+		cli.ListCmd(t, ordersapi.SuppliersRoute, printSuppliers, &cobra.Command{
 			Use: "list", Short: "List the suppliers and what the co-op owes them",
 		}, nil),
-		cli.ListCmd(t, api.CatalogueRoute, printCatalogue, &cobra.Command{
+		cli.ListCmd(t, ordersapi.CatalogueRoute, printCatalogue, &cobra.Command{
 			Use: "show NAME", Short: "Show a supplier's catalogue",
 			Annotations: cli.ListOf("Articles"),
-		}, func(q *api.CatalogueRequest, in *cli.Inputs) {
+		}, func(q *ordersapi.CatalogueRequest, in *cli.Inputs) {
 			in.Required(&q.Supplier)
 			in.StringVar(&q.Search, "search", "", "only articles that have all these words")
 			in.StringVar(&q.Category, "category", "", "only articles of this category")
@@ -35,7 +36,7 @@ func supplierCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-func printSuppliers(t *cli.Terminal, out api.SuppliersResponse) {
+func printSuppliers(t *cli.Terminal, out ordersapi.SuppliersResponse) {
 	var rows [][]string
 	for _, s := range out.Suppliers {
 		rows = append(rows, []string{t.ID(s.ID.String()), cli.Line(s.Name), strconv.Itoa(s.Articles),
@@ -44,7 +45,7 @@ func printSuppliers(t *cli.Terminal, out api.SuppliersResponse) {
 	t.PrintTable([]string{"ID", "NAME", "ARTICLES", "OWED"}, rows)
 }
 
-func printCatalogue(t *cli.Terminal, out api.CatalogueResponse) {
+func printCatalogue(t *cli.Terminal, out ordersapi.CatalogueResponse) {
 	var rows [][]string
 	for _, a := range out.Articles {
 		rows = append(rows, []string{cli.Line(a.Code), articleName(a), cli.Line(a.Category),
@@ -66,8 +67,8 @@ func supplierAddCmd(t *cli.Terminal) *cobra.Command {
 				return err
 			}
 			// A supplier's ID is derived from its name. In JSON, id is always the record.
-			if added, err := api.Call(ctx, c, api.CatalogueRoute,
-				api.CatalogueRequest{Supplier: cmd.Name}); err == nil && !t.JSON {
+			if added, err := api.Call(ctx, c, ordersapi.CatalogueRoute,
+				ordersapi.CatalogueRequest{Supplier: cmd.Name}); err == nil && !t.JSON {
 				made.ID = added.Supplier.ID
 			}
 			return t.PrintSigned(made, "supplier added")
@@ -76,7 +77,7 @@ func supplierAddCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func supplierImportCmd(t *cli.Terminal) *cobra.Command {
-	var q api.ImportCatalogueRequest
+	var q ordersapi.ImportCatalogueRequest
 	var file supplierFileFlags
 	var yes bool
 	c := &cobra.Command{
@@ -110,8 +111,8 @@ If the heading does not say what a price buys or whether it includes tax, Coop a
 
 // askAboutNewNames asks which of the renamed articles are still the same, and returns the preview with those answers.
 func askAboutNewNames(
-	t *cli.Terminal, ctx context.Context, q *api.ImportCatalogueRequest, out api.StockedResponse,
-) (api.StockedResponse, error) {
+	t *cli.Terminal, ctx context.Context, q *ordersapi.ImportCatalogueRequest, out ordersapi.StockedResponse,
+) (ordersapi.StockedResponse, error) {
 	if len(q.Same) > 0 { // the flags have decided
 		return out, nil
 	}
@@ -128,8 +129,8 @@ func askAboutNewNames(
 	}
 	var err error
 	if len(q.Same) > 0 {
-		out, err = cli.CallRoute(t, ctx, api.ImportCatalogueRoute,
-			api.ImportCatalogueRequest{ImportCatalogue: q.ImportCatalogue, Look: true})
+		out, err = cli.CallRoute(t, ctx, ordersapi.ImportCatalogueRoute,
+			ordersapi.ImportCatalogueRequest{ImportCatalogue: q.ImportCatalogue, Look: true})
 	}
 	for i := range out.Catalogues {
 		out.Catalogues[i].Renamed = nil
@@ -137,9 +138,11 @@ func askAboutNewNames(
 	return out, err
 }
 
-func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogueRequest, yes, fromInput bool) error {
-	out, err := cli.CallRoute(t, ctx, api.ImportCatalogueRoute,
-		api.ImportCatalogueRequest{ImportCatalogue: q.ImportCatalogue, Look: true})
+func importCatalogue(
+	t *cli.Terminal, ctx context.Context, q ordersapi.ImportCatalogueRequest, yes, fromInput bool,
+) error {
+	out, err := cli.CallRoute(t, ctx, ordersapi.ImportCatalogueRoute,
+		ordersapi.ImportCatalogueRequest{ImportCatalogue: q.ImportCatalogue, Look: true})
 	if err != nil {
 		return err
 	}
@@ -162,12 +165,12 @@ func importCatalogue(t *cli.Terminal, ctx context.Context, q api.ImportCatalogue
 			return err
 		}
 	}
-	if out, err = cli.CallRoute(t, ctx, api.ImportCatalogueRoute, q); err != nil {
+	if out, err = cli.CallRoute(t, ctx, ordersapi.ImportCatalogueRoute, q); err != nil {
 		return err
 	}
 	return t.PrintResult(out, func() {
 		t.Note("✓ price list imported")
-		if !slices.ContainsFunc(out.Catalogues, func(c api.CatalogueChange) bool { return c.Orders != nil }) {
+		if !slices.ContainsFunc(out.Catalogues, func(c ordersapi.CatalogueChange) bool { return c.Orders != nil }) {
 			t.Note("  next: open an order: coop order open --supplier NAME")
 		}
 	})

@@ -9,6 +9,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // orderWeeklyCmds returns the commands that concern an order's terms, repeating orders and pickup days.
@@ -47,11 +48,11 @@ order repeats, later orders follow the new terms, unless you add --only-this.`,
 		if cmd.Series != nil {
 			t.Note("standing orders stay with their series. With a new name, members must set them up again")
 		}
-		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string { return orderUpdated(t, o) })
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o ordersapi.OrderResponse) string { return orderUpdated(t, o) })
 	})
 }
 
-func orderUpdated(t *cli.Terminal, o api.OrderResponse) string {
+func orderUpdated(t *cli.Terminal, o ordersapi.OrderResponse) string {
 	if o.Repeat != nil {
 		return t.Tr("order updated. The next one opens %s and closes %s", orderTime(t, o.Repeat.Opens),
 			orderTime(t, o.Repeat.Closes))
@@ -69,7 +70,7 @@ func orderSkipCmd(t *cli.Terminal) *cobra.Command {
 		in.StringVar(&cmd.Last, "until", "", "the last day to skip")
 		in.BoolVar(&cmd.Undo, "undo", false, "remove the break that has this day")
 	}, func(ctx context.Context, cmd orders.SkipOrderDates) error {
-		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string { return orderUpdated(t, o) })
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o ordersapi.OrderResponse) string { return orderUpdated(t, o) })
 	})
 }
 
@@ -90,7 +91,7 @@ new one, it stays open until you close it. Later orders of a repeating one keep 
 		in.Required(&cmd.Order)
 		in.StringVar(&cmd.Closes, "until", "", `when the order closes automatically, such as "2030-05-14 18:00"`)
 	}, func(ctx context.Context, cmd orders.ReopenOrder) error {
-		return changeOrder(t, ctx, cmd, cmd.Order, func(o api.OrderResponse) string {
+		return changeOrder(t, ctx, cmd, cmd.Order, func(o ordersapi.OrderResponse) string {
 			if o.Closes == nil {
 				return t.Tr("order reopened until you close it")
 			}
@@ -106,12 +107,12 @@ func orderNextCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func orderDatesCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.OrderDatesRoute, printOrderDates, &cobra.Command{
+	return cli.ListCmd(t, ordersapi.OrderDatesRoute, printOrderDates, &cobra.Command{
 		Use: "dates", Short: "List the coming deadlines and pickups",
 	}, func(*api.Nothing, *cli.Inputs) {})
 }
 
-func printOrderDates(t *cli.Terminal, out api.OrderDatesResponse) {
+func printOrderDates(t *cli.Terminal, out ordersapi.OrderDatesResponse) {
 	var rows [][]string
 	for _, d := range out.Dates {
 		what := d.What
@@ -124,7 +125,7 @@ func printOrderDates(t *cli.Terminal, out api.OrderDatesResponse) {
 }
 
 func orderPickupCmd(t *cli.Terminal) *cobra.Command {
-	var q api.PickupFileRequest
+	var q ordersapi.PickupFileRequest
 	var output string
 	c := &cobra.Command{
 		Use: "pickup [DAY]", Short: "Show or save one packing list for all orders of a pickup day",
@@ -136,9 +137,10 @@ func orderPickupCmd(t *cli.Terminal) *cobra.Command {
 				q.Day = a[0]
 			}
 			if output == "" && q.Format == "" && !q.DecimalComma {
-				return cli.CallAndPrint(t, c.Context(), api.PickupRoute, q.PickupRequest, func(p api.PickupResponse) {
-					printPickup(t, p)
-				})
+				return cli.CallAndPrint(t, c.Context(), ordersapi.PickupRoute, q.PickupRequest,
+					func(p ordersapi.PickupResponse) {
+						printPickup(t, p)
+					})
 			}
 			return savePickup(t, c.Context(), q, output)
 		},
@@ -150,22 +152,22 @@ func orderPickupCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // savePickup writes the packing list to a new file, or to standard output if path is empty.
-func savePickup(t *cli.Terminal, ctx context.Context, q api.PickupFileRequest, path string) (err error) {
+func savePickup(t *cli.Terminal, ctx context.Context, q ordersapi.PickupFileRequest, path string) (err error) {
 	if q.Format, err = listFormat(t, q.Format, path, "coop order pickup [DAY] --output FILE.xlsx"); err != nil {
 		return err
 	}
-	list, err := cli.CallRoute(t, ctx, api.PickupFileRoute, q)
+	list, err := cli.CallRoute(t, ctx, ordersapi.PickupFileRoute, q)
 	if err != nil {
 		return err
 	}
 	return saveList(t, list, path)
 }
 
-func printPickup(t *cli.Terminal, p api.PickupResponse) {
+func printPickup(t *cli.Terminal, p ordersapi.PickupResponse) {
 	var rows [][]string
 	for _, m := range p.Members {
 		for _, l := range m.Lines {
-			name := articleName(api.Article{Name: l.Name, Measure: l.Measure})
+			name := articleName(ordersapi.Article{Name: l.Name, Measure: l.Measure})
 			key, customer := shareOwner(l.Share)
 			rows = append(rows, []string{key, cli.Line(l.Title), cli.Line(l.Code), name,
 				t.Quantity(l.Count, l.Weighed), shareQuantity(t, l.Share), customer})

@@ -10,7 +10,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/sales"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // addSaleCommands adds the commands for selling to the public.
@@ -22,13 +22,13 @@ func addSaleCommands(t *cli.Terminal, root *cobra.Command) {
 	c.AddCommand(dayCommands(t)...)
 	c.AddCommand(
 		saleAddCmd(t),
-		cli.ListCmd(t, api.SalesRoute, printSales, &cobra.Command{Use: "list", Short: "List sales, newest first"},
-			func(q *api.SalesRequest, in *cli.Inputs) {
+		cli.ListCmd(t, ordersapi.SalesRoute, printSales, &cobra.Command{Use: "list", Short: "List sales, newest first"},
+			func(q *ordersapi.SalesRequest, in *cli.Inputs) {
 				in.BoolVar(&q.Unpaid, "unpaid", false, "only those with a payment or a refund due")
 				in.BoolVar(&q.Open, "open", false, "only those that are not handed over yet")
 				in.BoolVar(&q.Mine, "mine", false, "only those that you accepted")
 			}),
-		cli.QueryCmd(t, api.SaleRoute, printSale,
+		cli.QueryCmd(t, ordersapi.SaleRoute, printSale,
 			&cobra.Command{Use: "show ID", Short: "Show a sale, by its ID or reference"}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "complete ID", Short: "Record that the customer has the goods"},
 			func(cmd *sales.CloseSale, in *cli.Inputs) {
@@ -74,7 +74,7 @@ func bindSalePayment(cmd *sales.PaySale, in *cli.Inputs) {
 	in.StringVar(&cmd.Date, "day", "", "the day of the payment, as YYYY-MM-DD")
 }
 
-func describeSaleLines(t *cli.Terminal, lines ...api.SaleLine) string {
+func describeSaleLines(t *cli.Terminal, lines ...ordersapi.SaleLine) string {
 	var all []string
 	for _, l := range lines {
 		if l.Weighed {
@@ -89,14 +89,14 @@ func describeSaleLines(t *cli.Terminal, lines ...api.SaleLine) string {
 }
 
 // describeGoods is [describeSaleLines] for what the customer gets, with the sizes and the pickup.
-func describeGoods(t *cli.Terminal, lines []api.SaleLine) string {
-	var sized []api.SaleLine
+func describeGoods(t *cli.Terminal, lines []ordersapi.SaleLine) string {
+	var sized []ordersapi.SaleLine
 	for _, l := range lines {
 		l.Quantity = cmp.Or(l.Gets, l.Quantity)
 		l.Title = l.Name()
 		sized = append(sized, l)
 	}
-	if at := (api.Sale{Lines: lines}).Pickup(); at != nil {
+	if at := (ordersapi.Sale{Lines: lines}).Pickup(); at != nil {
 		return describeSaleLines(t, sized...) + " · " + t.When(*at)
 	}
 	return describeSaleLines(t, sized...)
@@ -115,7 +115,7 @@ func printWithGoods(t *cli.Terminal, head []string, rows [][]string) {
 	t.PrintTable(head, rows)
 }
 
-func printSales(t *cli.Terminal, out api.SalesResponse) {
+func printSales(t *cli.Terminal, out ordersapi.SalesResponse) {
 	if len(out.Sales) == 0 {
 		t.Note("No sales found.")
 		return
@@ -134,7 +134,7 @@ func printSales(t *cli.Terminal, out api.SalesResponse) {
 	printWithGoods(t, []string{"ID", "REFERENCE", "STATUS", "TOTAL", "PAID", "GOODS"}, rows)
 }
 
-func printSale(t *cli.Terminal, x api.SaleResponse) {
+func printSale(t *cli.Terminal, x ordersapi.SaleResponse) {
 	fmt.Fprintln(t.Out, describeGoods(t, x.Lines))
 	t.PrintFields(t.Tr("reference"), x.Reference, t.Tr("status"), t.WithPending(t.Cell(x.Status), x.Committed),
 		t.Tr("date"), t.When(x.Time), t.Tr("seller"), x.By.Name, t.Tr("total"), t.Sum(x.Amount, x.Unit),

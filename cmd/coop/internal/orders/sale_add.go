@@ -13,14 +13,14 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/sales"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // typedSale is the input of "coop sale add".
 type typedSale struct {
 	goods                   []string
 	from, until, total, day string
-	customer                api.Customer
+	customer                ordersapi.Customer
 }
 
 func saleAddCmd(t *cli.Terminal) *cobra.Command {
@@ -40,7 +40,7 @@ func saleAddCmd(t *cli.Terminal) *cobra.Command {
 
 func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 	items, err := s.items(t, ctx)
-	named := s.customer != api.Customer{}
+	named := s.customer != ordersapi.Customer{}
 	if err == nil && named {
 		err = s.customer.Check()
 	}
@@ -53,8 +53,8 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 	}
 	for _, id := range made.IDs {
 		if named && err == nil {
-			_, err = cli.CallRoute(t, ctx, api.SetCustomerRoute,
-				api.SetCustomerRequest{Sale: id.String(), Customer: s.customer})
+			_, err = cli.CallRoute(t, ctx, ordersapi.SetCustomerRoute,
+				ordersapi.SetCustomerRequest{Sale: id.String(), Customer: s.customer})
 		}
 	}
 	return cmp.Or(t.PrintSigned(made, "sale recorded"), err)
@@ -62,7 +62,7 @@ func (s typedSale) record(t *cli.Terminal, ctx context.Context) error {
 
 // items finds each of the goods by its code or title.
 func (s typedSale) items(t *cli.Terminal, ctx context.Context) (items []view.SaleItem, err error) {
-	all, err := cli.CallAllPages(t, ctx, api.ProductsRoute, api.ProductsRequest{Late: true})
+	all, err := cli.CallAllPages(t, ctx, ordersapi.ProductsRoute, ordersapi.ProductsRequest{Late: true})
 	if err != nil {
 		return nil, err
 	}

@@ -10,15 +10,15 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
 	"coop/node/service/sales"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // dayCommands returns the commands for a pickup day of the co-op's own goods.
 func dayCommands(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
-		cli.QueryCmd(t, api.SaleDayRoute, printSaleDay,
+		cli.QueryCmd(t, ordersapi.SaleDayRoute, printSaleDay,
 			&cobra.Command{Use: "day [ORDER]", Short: "Show what to make and hand over, and the takings"},
-			func(q *api.SaleDayRequest, in *cli.Inputs) { in.Optional(&q.ID) }),
+			func(q *ordersapi.SaleDayRequest, in *cli.Inputs) { in.Optional(&q.ID) }),
 		saleMadeCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "hand-over ID...", Short: "Record that several customers have their goods"},
 			func(cmd *sales.HandOver, in *cli.Inputs) {
@@ -50,7 +50,7 @@ func saleMadeCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printSaleDay(t *cli.Terminal, d api.SaleDayResponse) {
+func printSaleDay(t *cli.Terminal, d ordersapi.SaleDayResponse) {
 	o := d.Order
 	t.PrintFields(t.Tr("order"), o.Title+" ("+o.ID.Short()+")")
 	if o.Pickup != nil {
@@ -79,13 +79,13 @@ func printSaleDay(t *cli.Terminal, d api.SaleDayResponse) {
 		})
 	}
 	for _, m := range d.Members {
-		status, lines := "open", []api.SaleLine(nil)
+		status, lines := "open", []ordersapi.SaleLine(nil)
 		if m.Collected || o.Status == "settled" {
 			status = "completed"
 		}
 		for _, s := range m.Shares {
 			lines = append(lines,
-				api.SaleLine{Title: s.Name, Size: s.Measure, Quantity: s.Quantity, Weighed: s.Weighed})
+				ordersapi.SaleLine{Title: s.Name, Size: s.Measure, Quantity: s.Quantity, Weighed: s.Weighed})
 		}
 		people = append(people,
 			[]string{t.ID(m.Who.ID.String()), cli.Line(m.Who.Name), t.Cell(status), "", describeGoods(t, lines)})

@@ -11,14 +11,16 @@ import (
 	"coop/crdt/text"
 	"coop/node/service/sales"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/ordersapi"
 )
 
 // SaleTasks says how the status prints customers' requests.
 var SaleTasks = shared.TaskFormats{
-	sales.TaskRequest: {Command: func(_ api.Status, task api.Task) string {
+	sales.TaskRequest: {Command: func(_ allapi.Status, task allapi.Task) string {
 		return "coop sale customer " + task.About.ID.Short()
 	}},
-	sales.TaskSaleDay: {Command: func(_ api.Status, task api.Task) string {
+	sales.TaskSaleDay: {Command: func(_ allapi.Status, task allapi.Task) string {
 		return "coop sale day " + task.About.ID.Short()
 	}},
 }
@@ -27,29 +29,29 @@ var SaleTasks = shared.TaskFormats{
 func customerCommands(t *cli.Terminal) []*cobra.Command {
 	var everywhere bool
 	return []*cobra.Command{
-		cli.ListCmd(t, api.RequestsRoute, printCustomerRequests,
+		cli.ListCmd(t, ordersapi.RequestsRoute, printCustomerRequests,
 			&cobra.Command{Use: "requests", Short: "List the customers' requests that wait for you"}, nil),
-		cli.QueryCmd(t, api.AcceptRequestRoute, printCustomerRequest,
+		cli.QueryCmd(t, ordersapi.AcceptRequestRoute, printCustomerRequest,
 			&cobra.Command{Use: "accept ID", Short: "Accept a customer's request, and record the sale"},
-			func(q *api.AcceptRequestRequest, in *cli.Inputs) {
+			func(q *ordersapi.AcceptRequestRequest, in *cli.Inputs) {
 				in.Required(&q.ID)
 				in.StringVar(&q.Amount, "total", "", "the total, if not at the listed prices")
 			}),
-		cli.QueryCmd(t, api.AcceptRequestsRoute, printAcceptedRequests, &cobra.Command{
+		cli.QueryCmd(t, ordersapi.AcceptRequestsRoute, printAcceptedRequests, &cobra.Command{
 			Use: "accept-all [ID]...", Short: "Accept several requests, oldest first",
 			Long: `Accepts the requests that you name, or else all that have a total and no warning.`,
-		}, func(q *api.AcceptRequestsRequest, in *cli.Inputs) { in.Remaining(&q.IDs, 0) }),
-		cli.QueryCmd(t, api.DeclineRequestRoute, printCustomerRequest,
+		}, func(q *ordersapi.AcceptRequestsRequest, in *cli.Inputs) { in.Remaining(&q.IDs, 0) }),
+		cli.QueryCmd(t, ordersapi.DeclineRequestRoute, printCustomerRequest,
 			&cobra.Command{Use: "decline ID", Short: "Decline a customer's request"}, cli.BindID),
 		cli.Declare(t, &cobra.Command{Use: "customer ID", Short: "Show the customer of a request or a sale"},
 			cli.BindID,
 			func(ctx context.Context, q api.IDRequest) error {
-				return cli.CallAndPrint(t, ctx, api.RequestRoute, requestOf(t, ctx, q),
-					func(r api.CustomerRequest) { printCustomerRequest(t, r) })
+				return cli.CallAndPrint(t, ctx, ordersapi.RequestRoute, requestOf(t, ctx, q),
+					func(r ordersapi.CustomerRequest) { printCustomerRequest(t, r) })
 			}),
-		cli.QueryCmd(t, api.SetCustomerRoute, printCustomerRequest,
+		cli.QueryCmd(t, ordersapi.SetCustomerRoute, printCustomerRequest,
 			&cobra.Command{Use: "set-customer ID", Short: "Replace the details of a sale's customer"},
-			func(q *api.SetCustomerRequest, in *cli.Inputs) {
+			func(q *ordersapi.SetCustomerRequest, in *cli.Inputs) {
 				in.Required(&q.Sale)
 				bindCustomer(&q.Customer, in)
 			}),
@@ -59,9 +61,9 @@ func customerCommands(t *cli.Terminal) []*cobra.Command {
 				in.BoolVar(&everywhere, "everywhere", false, "also from the other sellers' devices")
 			},
 			func(ctx context.Context, q api.IDRequest) error {
-				route := api.ForgetCustomerRoute
+				route := ordersapi.ForgetCustomerRoute
 				if everywhere {
-					route = api.PurgeCustomerRoute
+					route = ordersapi.PurgeCustomerRoute
 				}
 				return cli.CallAndPrint(t, ctx, route, requestOf(t, ctx, q),
 					func(api.Nothing) { t.Note("✓ customer's details deleted") })
@@ -69,7 +71,7 @@ func customerCommands(t *cli.Terminal) []*cobra.Command {
 	}
 }
 
-func bindCustomer(c *api.Customer, in *cli.Inputs) {
+func bindCustomer(c *ordersapi.Customer, in *cli.Inputs) {
 	in.StringVar(&c.Name, "name", "", "the customer's name, which only sellers can read")
 	in.StringVar(&c.Contact, "contact", "", "the customer's email address or phone number")
 	in.StringVar(&c.Note, "note", "", "the customer's note")
@@ -77,13 +79,13 @@ func bindCustomer(c *api.Customer, in *cli.Inputs) {
 
 // requestOf returns the ID of a sale's request, or q if that names no sale.
 func requestOf(t *cli.Terminal, ctx context.Context, q api.IDRequest) api.IDRequest {
-	if x, err := cli.CallRoute(t, ctx, api.SaleRoute, q); err == nil {
+	if x, err := cli.CallRoute(t, ctx, ordersapi.SaleRoute, q); err == nil {
 		q.ID = x.Source.String()
 	}
 	return q
 }
 
-func printCustomerRequests(t *cli.Terminal, out api.RequestsResponse) {
+func printCustomerRequests(t *cli.Terminal, out ordersapi.RequestsResponse) {
 	t.Warn(out.Unreadable)
 	if len(out.Requests) == 0 {
 		if out.Unreadable == nil {
@@ -109,7 +111,7 @@ func printCustomerRequests(t *cli.Terminal, out api.RequestsResponse) {
 	}
 }
 
-func printAcceptedRequests(t *cli.Terminal, out api.RequestsResponse) {
+func printAcceptedRequests(t *cli.Terminal, out ordersapi.RequestsResponse) {
 	var rows [][]string
 	for _, r := range out.Requests {
 		rows = append(rows, []string{t.ID(r.ID.String()), cli.Line(r.Customer.Name), t.Cell(r.Status)})
@@ -126,7 +128,7 @@ func printAcceptedRequests(t *cli.Terminal, out api.RequestsResponse) {
 	}
 }
 
-func printCustomerRequest(t *cli.Terminal, r api.CustomerRequest) {
+func printCustomerRequest(t *cli.Terminal, r ordersapi.CustomerRequest) {
 	fmt.Fprintln(t.Out, describeGoods(t, r.Lines))
 	t.PrintFields("status", t.Cell(r.Status), "name", r.Customer.Name, "contact", r.Customer.Contact,
 		"note", r.Customer.Note)

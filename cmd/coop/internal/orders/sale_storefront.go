@@ -8,7 +8,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node"
 	"coop/node/service/sales"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // publishCommands returns the commands that choose which listings are public.
@@ -27,13 +27,13 @@ func publishCommands(t *cli.Terminal) []*cobra.Command {
 // storefrontSettingCommands returns the commands that show and correct the storefront.
 func storefrontSettingCommands(t *cli.Terminal) []*cobra.Command {
 	return []*cobra.Command{
-		cli.QueryCmd(t, api.StorefrontRoute, printStorefront,
+		cli.QueryCmd(t, ordersapi.StorefrontRoute, printStorefront,
 			&cobra.Command{Use: "show", Short: "Show the storefront's settings"}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "edit", Short: "Change the storefront's texts and logo, without a vote"},
 			bindStorefrontDetails, "storefront updated"),
-		cli.ListCmd(t, api.ProductsRoute, printProducts,
+		cli.ListCmd(t, ordersapi.ProductsRoute, printProducts,
 			&cobra.Command{Use: "products [WORDS...]", Short: "List what the storefront offers"},
-			func(q *api.ProductsRequest, in *cli.Inputs) { in.Words(&q.Search, 0) }),
+			func(q *ordersapi.ProductsRequest, in *cli.Inputs) { in.Words(&q.Search, 0) }),
 	}
 }
 
@@ -60,7 +60,7 @@ func bindStorefrontDetails(cmd *sales.EditStorefront, in *cli.Inputs) {
 	})
 }
 
-func printStorefront(t *cli.Terminal, f api.StorefrontResponse) {
+func printStorefront(t *cli.Terminal, f ordersapi.StorefrontResponse) {
 	if !f.Open {
 		t.Note("There is no storefront. To propose one: coop proposal open --title Storefront --effect storefront")
 		return
@@ -81,7 +81,7 @@ func printStorefront(t *cli.Terminal, f api.StorefrontResponse) {
 	}
 }
 
-func printProducts(t *cli.Terminal, out api.ProductsResponse) {
+func printProducts(t *cli.Terminal, out ordersapi.ProductsResponse) {
 	var rows [][]string
 	for _, p := range out.Products {
 		stock, pickup := "", ""

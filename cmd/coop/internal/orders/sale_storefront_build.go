@@ -8,6 +8,8 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/storefront"
 )
 
@@ -32,12 +34,12 @@ func storefrontBuildCmd(t *cli.Terminal) *cobra.Command {
 }
 
 func buildStorefront(t *cli.Terminal, ctx context.Context, client *api.Client, dir string) error {
-	content, err := api.Call(ctx, client, api.PublicSiteRoute, api.Nothing{})
+	content, err := api.Call(ctx, client, ordersapi.PublicSiteRoute, api.Nothing{})
 	if err != nil {
 		return err
 	}
 	site := storefront.New(content, func(id record.ID) ([]byte, error) {
-		photo, err := api.Call(ctx, client, api.PhotoRoute, api.IDRequest{ID: id.String()})
+		photo, err := api.Call(ctx, client, marketapi.PhotoRoute, api.IDRequest{ID: id.String()})
 		return photo.JPEG, err
 	})
 	out := builtSite{Folder: dir, Products: len(content.Products)}

@@ -11,6 +11,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // addShelfCommands adds the commands for the shop shelf and for payment codes.
@@ -20,16 +21,16 @@ func addShelfCommands(t *cli.Terminal, root *cobra.Command) {
 		Use:        "shelf", Short: "Buy from the co-op's stock, and manage it",
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.ShelfRoute, printShelf, &cobra.Command{
+		cli.ListCmd(t, ordersapi.ShelfRoute, printShelf, &cobra.Command{
 			Use: "list", Short: "List the items on the shelf",
 		}, nil),
 		shelfTakeCmd(t), shelfStockCmd(t), shelfEditCmd(t),
 		describeCmd(t, &cobra.Command{
 			Use: "describe CODE", Short: "Give an item a photo, a description or a limit (buyers only)",
 		}, true),
-		cli.ListCmd(t, api.BookingsRoute, printBookings, &cobra.Command{
+		cli.ListCmd(t, ordersapi.BookingsRoute, printBookings, &cobra.Command{
 			Use: "purchases", Short: "List the latest purchases from the shelf",
-		}, func(q *api.BookingsRequest, in *cli.Inputs) {
+		}, func(q *ordersapi.BookingsRequest, in *cli.Inputs) {
 			in.BoolVar(&q.All, "everyone", false, "list everyone's purchases")
 		}),
 		cli.SignCmd(t, &cobra.Command{
@@ -40,15 +41,15 @@ func addShelfCommands(t *cli.Terminal, root *cobra.Command) {
 		cli.Declare(t, &cobra.Command{Use: "refund ID", Short: "Reverse someone else's purchase (buyers only)"},
 			func(cmd *orders.RefundBooking, in *cli.Inputs) { in.Required(&cmd.Booking) },
 			func(ctx context.Context, cmd orders.RefundBooking) error {
-				return signRefund(t, ctx, cmd, t.Tr("purchase reversed"), api.BookingRoute,
+				return signRefund(t, ctx, cmd, t.Tr("purchase reversed"), ordersapi.BookingRoute,
 					api.IDRequest{ID: cmd.Booking},
-					func(b api.ShelfBooking) *api.Localized { return b.Held })
+					func(b ordersapi.ShelfBooking) *api.Localized { return b.Held })
 			}),
 	)
 	root.AddCommand(c, paymentCodeCmd(t))
 }
 
-func printShelf(t *cli.Terminal, out api.ShelfResponse) {
+func printShelf(t *cli.Terminal, out ordersapi.ShelfResponse) {
 	var rows [][]string
 	for _, i := range out.Items {
 		rows = append(rows, []string{
@@ -76,7 +77,7 @@ func shelfTakeCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			b, err := cli.CallRoute(t, c.Context(), api.BookingRoute, api.IDRequest{ID: made.ID.String()})
+			b, err := cli.CallRoute(t, c.Context(), ordersapi.BookingRoute, api.IDRequest{ID: made.ID.String()})
 			if err != nil {
 				return err
 			}
@@ -124,7 +125,7 @@ coop shelf edit rice --per piece --price 1.70 --counted 12`,
 	}, "item saved")
 }
 
-func printBookings(t *cli.Terminal, out api.BookingsResponse) {
+func printBookings(t *cli.Terminal, out ordersapi.BookingsResponse) {
 	var rows [][]string
 	for _, b := range out.Bookings {
 		var goods []string
@@ -140,11 +141,11 @@ func printBookings(t *cli.Terminal, out api.BookingsResponse) {
 }
 
 func paymentCodeCmd(t *cli.Terminal) *cobra.Command {
-	create := cli.QueryCmd(t, api.MakeCodeRoute, func(t *cli.Terminal, c api.Code) {
+	create := cli.QueryCmd(t, ordersapi.MakeCodeRoute, func(t *cli.Terminal, c ordersapi.Code) {
 		fmt.Fprintln(t.Out, c.Text)
 	}, &cobra.Command{
 		Use: "create [AMOUNT]", Short: "Print the text of a QR code that prepares a payment to you",
-	}, func(q *api.MakeCodeRequest, in *cli.Inputs) {
+	}, func(q *ordersapi.MakeCodeRequest, in *cli.Inputs) {
 		in.Optional(&q.Amount)
 		in.StringVar(&q.Unit, "unit", "", "currency of the payment")
 		in.StringVar(&q.For, "for", "", "ID of the listing or payment request that it is for")
@@ -152,15 +153,15 @@ func paymentCodeCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "code", Short: "Create and read payment codes"}
 	c.AddCommand(
 		create,
-		cli.QueryCmd(t, api.ReadCodeRoute, printPaymentCode, &cobra.Command{
+		cli.QueryCmd(t, ordersapi.ReadCodeRoute, printPaymentCode, &cobra.Command{
 			Use: "read TEXT", Short: "Show what a scanned payment code or shelf label prepares",
-		}, func(q *api.ReadCodeRequest, in *cli.Inputs) { in.Required(&q.Text) }),
+		}, func(q *ordersapi.ReadCodeRequest, in *cli.Inputs) { in.Required(&q.Text) }),
 	)
 	return c
 }
 
 // printPaymentCode prints what a code prepares. It runs nothing, because anyone can make a code.
-func printPaymentCode(t *cli.Terminal, c api.Code) {
+func printPaymentCode(t *cli.Terminal, c ordersapi.Code) {
 	if c.Item != "" {
 		t.PrintFields("item", cli.Line(c.Item))
 		return

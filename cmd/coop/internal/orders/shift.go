@@ -10,7 +10,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/work"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // addShiftCommands adds the commands for work shifts.
@@ -18,10 +18,10 @@ func addShiftCommands(t *cli.Terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "shift", Short: "Plan work shifts, sign up and count participation"}
 	c.AddCommand(
 		shiftOpenCmd(t), shiftEditCmd(t),
-		cli.ListCmd(t, api.ShiftsRoute, printShifts, &cobra.Command{
+		cli.ListCmd(t, ordersapi.ShiftsRoute, printShifts, &cobra.Command{
 			Use: "list", Short: "List the upcoming shifts",
 		}, nil),
-		cli.ListCmd(t, api.ShiftRoute, printShift, &cobra.Command{
+		cli.ListCmd(t, ordersapi.ShiftRoute, printShift, &cobra.Command{
 			Use: "show ID", Short: "List all dates of a shift",
 		}, cli.BindID),
 		cli.SignCmd(t, &cobra.Command{Use: "join ID", Short: "Sign up for a shift, or join its waiting list"},
@@ -88,14 +88,14 @@ func shiftConfirmCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // printShift prints the dates of one shift, and its note.
-func printShift(t *cli.Terminal, out api.ShiftsResponse) {
+func printShift(t *cli.Terminal, out ordersapi.ShiftsResponse) {
 	printShifts(t, out)
 	if note := out.Dates[0].Note; note != "" {
 		t.Note("note: %s", cli.Line(note))
 	}
 }
 
-func printShifts(t *cli.Terminal, out api.ShiftsResponse) {
+func printShifts(t *cli.Terminal, out ordersapi.ShiftsResponse) {
 	var rows [][]string
 	for _, d := range out.Dates {
 		when, people := d.From.Format(time.RFC3339), d.SignedUp
@@ -118,14 +118,14 @@ func printShifts(t *cli.Terminal, out api.ShiftsResponse) {
 }
 
 func shiftPointsCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.ParticipationRoute, printParticipation, &cobra.Command{
+	return cli.ListCmd(t, ordersapi.ParticipationRoute, printParticipation, &cobra.Command{
 		Use: "points", Short: "Show everyone's participation in a period",
-	}, func(q *api.ParticipationRequest, in *cli.Inputs) {
+	}, func(q *ordersapi.ParticipationRequest, in *cli.Inputs) {
 		in.StringVar(&q.Day, "day", "", "any day in the period (default: today)")
 	})
 }
 
-func printParticipation(t *cli.Terminal, out api.ParticipationResponse) {
+func printParticipation(t *cli.Terminal, out ordersapi.ParticipationResponse) {
 	var rows [][]string
 	for _, p := range out.People {
 		rows = append(rows, []string{

@@ -5,7 +5,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/people"
-	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 // addClassCommands adds the commands for classes of member.
@@ -19,7 +19,7 @@ coop proposal open --title Workers --effect class-move:Workers,Bo`,
 	}
 	c.AddCommand(
 		probationCmd(t),
-		cli.ListCmd(t, api.ClassesRoute, printClasses, &cobra.Command{
+		cli.ListCmd(t, peopleapi.ClassesRoute, printClasses, &cobra.Command{
 			Use: "list", Short: "List the classes with their terms and members",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "consent CLASS", Short: "Agree to be moved to a class that has no vote"},
@@ -32,7 +32,7 @@ coop proposal open --title Workers --effect class-move:Workers,Bo`,
 	root.AddCommand(c)
 }
 
-func printClasses(t *cli.Terminal, out api.ClassesResponse) {
+func printClasses(t *cli.Terminal, out peopleapi.ClassesResponse) {
 	var rows [][]string
 	for _, c := range out.Classes {
 		vote := "no"

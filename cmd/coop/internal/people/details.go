@@ -8,16 +8,17 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 func detailsCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "details", Short: "Give private details to the membership admins"}
 	c.AddCommand(
 		detailsEditCmd(t),
-		cli.QueryCmd(t, api.PrivateDetailsRoute, printPrivateDetails, &cobra.Command{
+		cli.QueryCmd(t, peopleapi.PrivateDetailsRoute, printPrivateDetails, &cobra.Command{
 			Use: "show [PERSON]", Short: "Show a person's private details, and who can read them",
 		}, cli.BindWho),
-		cli.ListCmd(t, api.PrivateRegisterRoute, printPrivateRegister, &cobra.Command{
+		cli.ListCmd(t, peopleapi.PrivateRegisterRoute, printPrivateRegister, &cobra.Command{
 			Use: "list", Short: "List the private details that you can read",
 		}, nil),
 		detailsExportCmd(t),
@@ -57,7 +58,7 @@ func detailsExportCmd(t *cli.Terminal) *cobra.Command {
 		Use: "export FILE|-", Short: "Save the register of members with their private details, as CSV",
 	}, func(file *string, in *cli.Inputs) { in.Required(file) }, func(ctx context.Context, file string) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-			all, err := cli.FetchAllPages(ctx, c, api.PrivateRegisterRoute, api.PrivateRegisterRequest{})
+			all, err := cli.FetchAllPages(ctx, c, peopleapi.PrivateRegisterRoute, peopleapi.PrivateRegisterRequest{})
 			if err != nil {
 				return err
 			}
@@ -76,14 +77,14 @@ func detailsExportCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printPrivateDetails(t *cli.Terminal, p api.PersonDetailsResponse) {
+func printPrivateDetails(t *cli.Terminal, p peopleapi.PersonDetailsResponse) {
 	t.PrintFields("name", p.LegalName, "address", p.Address, "telephone", p.Phone, "email", p.Email, "text", p.Notes,
 		"readers", cli.JoinNames(p.Readers))
 	t.Warn(p.Unreadable)
 	t.Warn(p.Warning)
 }
 
-func printPrivateRegister(t *cli.Terminal, out api.PrivateRegisterResponse) {
+func printPrivateRegister(t *cli.Terminal, out peopleapi.PrivateRegisterResponse) {
 	var rows [][]string
 	for _, p := range out.People {
 		d := p.Details
@@ -97,7 +98,7 @@ func printPrivateRegister(t *cli.Terminal, out api.PrivateRegisterResponse) {
 	t.Warn(out.Warning)
 }
 
-func warnOfUnreadable(t *cli.Terminal, out api.PrivateRegisterResponse) {
+func warnOfUnreadable(t *cli.Terminal, out peopleapi.PrivateRegisterResponse) {
 	for _, p := range out.People {
 		if why := p.Details.Unreadable; why != nil {
 			t.Note("! %s", cli.Line(p.Name)+": "+why.Text)

@@ -11,6 +11,8 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/peopleapi"
 )
 
 // addHelperCommands adds the commands for acting for someone else, and for members without a device.
@@ -30,11 +32,11 @@ func addHelperCommands(t *cli.Terminal, root *cobra.Command) {
 			func(cmd *people.RenewHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "total renewed"),
 		cli.SignCmd(t, &cobra.Command{Use: "remove NAME", Short: "Stop someone from acting on your account"},
 			func(cmd *people.RemoveHelper, in *cli.Inputs) { bindHelper(&cmd.Helper, &cmd.Of, in) }, "helper removed"),
-		cli.ListCmd(t, api.HelpersRoute, printHelpers, &cobra.Command{
+		cli.ListCmd(t, peopleapi.HelpersRoute, printHelpers, &cobra.Command{
 			Use: "list [WHO]", Short: "List a person's helpers, and the people they help", Aliases: []string{"ls"},
 			Annotations: cli.ListOf("Helpers", "Accounts"),
 		}, cli.BindWho),
-		cli.QueryCmd(t, api.InviteHouseholdRoute, func(t *cli.Terminal, out api.InviteResponse) {
+		cli.QueryCmd(t, peopleapi.InviteHouseholdRoute, func(t *cli.Terminal, out peopleapi.InviteResponse) {
 			printInvitationCode(t, out, t.Tr("whoever joins with it can spend from your account"))
 		}, &cobra.Command{Use: "invite", Short: "Invite someone in your household to share your account"}, bindPowers),
 	)
@@ -143,14 +145,14 @@ func changeMember(t *cli.Terminal, ctx context.Context, cmd people.ChangeMember)
 	if err := t.Sign(ctx, cmd, "change signed"); err != nil || t.JSON || cmd.What == member.ChangeName {
 		return err
 	}
-	now, err := cli.CallRoute(t, ctx, api.HelpersRoute, api.WhoRequest{Who: cmd.Who})
+	now, err := cli.CallRoute(t, ctx, peopleapi.HelpersRoute, api.WhoRequest{Who: cmd.Who})
 	if err == nil { // the change is signed even if it cannot be described
 		printWaiting(t, now)
 	}
 	return nil
 }
 
-func printWaiting(t *cli.Terminal, out api.HelpersResponse) {
+func printWaiting(t *cli.Terminal, out peopleapi.HelpersResponse) {
 	if c := out.Change; c != nil {
 		t.Note("! a second officer must confirm: %s", c.Says.Text)
 	}
@@ -159,7 +161,7 @@ func printWaiting(t *cli.Terminal, out api.HelpersResponse) {
 	}
 }
 
-func printHelpers(t *cli.Terminal, out api.HelpersResponse) {
+func printHelpers(t *cli.Terminal, out peopleapi.HelpersResponse) {
 	var rows [][]string
 	for _, a := range append(out.Helpers, out.Accounts...) {
 		who := []string{cli.Line(a.Owner.Name), cli.Line(a.Name), strings.Join(a.May, ",")}
@@ -181,7 +183,7 @@ func printHelpers(t *cli.Terminal, out api.HelpersResponse) {
 }
 
 // helperTaskCommand returns the command that does one of the tasks of helpers and of those who oversee them.
-func helperTaskCommand(_ api.Status, task api.Task) string {
+func helperTaskCommand(_ allapi.Status, task allapi.Task) string {
 	switch {
 	case task.Payment != nil:
 		return "coop accept " + task.Payment.ID.Short()

@@ -12,10 +12,11 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 func inviteCmd(t *cli.Terminal) *cobra.Command {
-	var q api.InviteRequest
+	var q peopleapi.InviteRequest
 	var expires string
 	c := &cobra.Command{
 		Use: "invite", Short: "Create an invitation code", Args: cli.Args(cobra.NoArgs),
@@ -63,7 +64,7 @@ func parseValidityHours(text string, now time.Time, hours *int) error {
 }
 
 // CreateInvitation creates an invitation for a person or a device, and prints its code and the next step.
-func CreateInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteRequest, next string) error {
+func CreateInvitation(t *cli.Terminal, c *cobra.Command, q peopleapi.InviteRequest, next string) error {
 	if !t.IsRunning() {
 		t.Note("! Coop is not running, so this code has no address for reaching you. Run `coop up` first")
 		t.Note("  by USB drive, the code works as it is. Both of you run: coop bundle sync FOLDER")
@@ -72,13 +73,13 @@ func CreateInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteRequest, ne
 }
 
 // printInvitation creates an invitation and prints its code, followed by the given instructions.
-func printInvitation(t *cli.Terminal, c *cobra.Command, q api.InviteRequest, next ...string) error {
-	return cli.CallAndPrint(t, c.Context(), api.InviteRoute, q, func(out api.InviteResponse) {
+func printInvitation(t *cli.Terminal, c *cobra.Command, q peopleapi.InviteRequest, next ...string) error {
+	return cli.CallAndPrint(t, c.Context(), peopleapi.InviteRoute, q, func(out peopleapi.InviteResponse) {
 		printInvitationCode(t, out, next...)
 	})
 }
 
-func printInvitationCode(t *cli.Terminal, out api.InviteResponse, next ...string) {
+func printInvitationCode(t *cli.Terminal, out peopleapi.InviteResponse, next ...string) {
 	fmt.Fprintln(t.Out, out.Code)
 	until := t.Date(out.Expires) + " " + out.Expires.Local().Format("15:04")
 	t.Note(cli.Pluralize(out.Uses, "  valid for %d use until %s. Anyone who has the code can use it",
@@ -109,17 +110,17 @@ func inviteListCmd(t *cli.Terminal) *cobra.Command {
 	}, func(all *bool, in *cli.Inputs) {
 		in.BoolVar(all, "all", false, "include expired, used and revoked invitations")
 	}, func(ctx context.Context, all bool) error {
-		q := api.InvitesRequest{State: "open"}
+		q := peopleapi.InvitesRequest{State: "open"}
 		if all {
 			q.State = ""
 		}
-		return cli.PrintAllPages(t, ctx, api.InvitesRoute, q, func(out api.InvitesResponse) {
+		return cli.PrintAllPages(t, ctx, peopleapi.InvitesRoute, q, func(out peopleapi.InvitesResponse) {
 			printInvitations(t, out.Invites)
 		})
 	})
 }
 
-func printInvitations(t *cli.Terminal, all []api.Invite) {
+func printInvitations(t *cli.Terminal, all []peopleapi.Invite) {
 	var rows [][]string
 	for _, i := range all {
 		rows = append(rows, []string{

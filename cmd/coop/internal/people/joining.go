@@ -8,14 +8,14 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/node/service/people"
-	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 // addJoiningCommands adds the commands for agreements, admission and profiles.
 func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 	agreement := &cobra.Command{Use: "agreement", Short: "Read and accept the membership agreement"}
 	agreement.AddCommand(
-		cli.QueryCmd(t, api.JoiningRoute, printJoining, &cobra.Command{
+		cli.QueryCmd(t, peopleapi.JoiningRoute, printJoining, &cobra.Command{
 			Use: "show", Short: "Show the membership agreement and the questions for guests",
 		}, nil),
 		cli.SignCmd(t, &cobra.Command{Use: "accept ID", Short: "Accept the membership agreement"},
@@ -24,9 +24,9 @@ func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 	profile := &cobra.Command{Use: "profile", Short: "Share your skills and contact details"}
 	profile.AddCommand(
 		profileSetCmd(t),
-		cli.ListCmd(t, api.ProfilesRoute, printProfiles, &cobra.Command{
+		cli.ListCmd(t, peopleapi.ProfilesRoute, printProfiles, &cobra.Command{
 			Use: "list [WORD...]", Short: "List profiles, or search them by name or skill",
-		}, func(q *api.ProfilesRequest, in *cli.Inputs) { in.Words(&q.Search, 0) }),
+		}, func(q *peopleapi.ProfilesRequest, in *cli.Inputs) { in.Words(&q.Search, 0) }),
 		profileEraseCmd(t),
 		cli.SignCmd(t, &cobra.Command{Use: "forget NAME", Short: "Erase a former member's profile at their request"},
 			func(cmd *people.ForgetProfile, in *cli.Inputs) { in.Required(&cmd.Who) }, "request saved"),
@@ -39,14 +39,14 @@ func addJoiningCommands(t *cli.Terminal, root *cobra.Command) {
 	)
 }
 
-func printJoining(t *cli.Terminal, out api.JoiningResponse) {
+func printJoining(t *cli.Terminal, out peopleapi.JoiningResponse) {
 	printAgreement(t, out.Agreement)
 	if out.Questions != "" && !t.Quiet {
 		t.PrintLines("\n" + t.Tr("Questions for guests:") + "\n" + out.Questions)
 	}
 }
 
-func printAgreement(t *cli.Terminal, a *api.Agreement) {
+func printAgreement(t *cli.Terminal, a *peopleapi.Agreement) {
 	switch {
 	case a == nil:
 		t.Note("this co-op has no membership agreement")
@@ -88,7 +88,7 @@ func profileSetCmd(t *cli.Terminal) *cobra.Command {
 	})
 }
 
-func printProfiles(t *cli.Terminal, out api.ProfilesResponse) {
+func printProfiles(t *cli.Terminal, out peopleapi.ProfilesResponse) {
 	var rows [][]string
 	for _, p := range out.Profiles {
 		rows = append(rows,
@@ -116,7 +116,7 @@ func profileEraseCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // printMembership prints a person's suspension, profile and progress towards membership.
-func printMembership(t *cli.Terminal, m api.Member) {
+func printMembership(t *cli.Terminal, m peopleapi.Member) {
 	if x := m.Suspension; x != nil {
 		t.PrintFields("suspended", t.Tr("until %s", x.Until.Local().Format("2006-01-02 15:04")))
 	}

@@ -11,6 +11,10 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 )
 
 func memberCmd(t *cli.Terminal) *cobra.Command {
@@ -19,10 +23,10 @@ func memberCmd(t *cli.Terminal) *cobra.Command {
 		Aliases: []string{"members", "people"},
 	}
 	c.AddCommand(
-		cli.ListCmd(t, api.MembersRoute, printMembers, &cobra.Command{
+		cli.ListCmd(t, peopleapi.MembersRoute, printMembers, &cobra.Command{
 			Use: "list", Short: "List everyone in the co-op", Aliases: []string{"ls"},
-		}, func(q *api.MembersRequest, _ *cli.Inputs) { q.Gone = true }),
-		cli.QueryCmd(t, api.MemberRoute, printMember, &cobra.Command{
+		}, func(q *peopleapi.MembersRequest, _ *cli.Inputs) { q.Gone = true }),
+		cli.QueryCmd(t, peopleapi.MemberRoute, printMember, &cobra.Command{
 			Use: "show WHO", Short: "Show a person's details", ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
 		}, func(q *api.WhoRequest, in *cli.Inputs) { in.Required(&q.Who) }),
 		memberProposeCmd(t), memberRegisterCmd(t), memberWaitingCmd(t), memberAdmitCmd(t), memberRefuseCmd(t),
@@ -39,15 +43,16 @@ func memberAllowCmd(t *cli.Terminal) *cobra.Command {
 affected. This command raises the limit for a day. Ask the person what they are sending
 first, because every member will store it permanently.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			return cli.CallAndPrint(t, c.Context(), api.AllowRoute, api.AllowRequest{Who: a[0]}, func(api.Nothing) {
-				t.Note("✓ raised the limit for %s for one day", a[0])
-				t.Note("  if the changes came in a sync file, import it again")
-			})
+			return cli.CallAndPrint(t, c.Context(), computerapi.AllowRoute, computerapi.AllowRequest{Who: a[0]},
+				func(api.Nothing) {
+					t.Note("✓ raised the limit for %s for one day", a[0])
+					t.Note("  if the changes came in a sync file, import it again")
+				})
 		},
 	}
 }
 
-func printMembers(t *cli.Terminal, out api.MembersResponse) {
+func printMembers(t *cli.Terminal, out peopleapi.MembersResponse) {
 	var rows [][]string
 	for _, m := range out.Members {
 		rows = append(rows, []string{
@@ -59,7 +64,7 @@ func printMembers(t *cli.Terminal, out api.MembersResponse) {
 }
 
 // formatRoles lists a member's roles, each worded by [cli.Terminal.Cell] or [cli.Terminal.Word].
-func formatRoles(m api.Member, word func(string) string) string {
+func formatRoles(m peopleapi.Member, word func(string) string) string {
 	var all []string
 	for _, role := range m.Offices {
 		all = append(all, word(role))
@@ -72,7 +77,7 @@ func formatRoles(m api.Member, word func(string) string) string {
 
 // describeStanding describes a person's status, with their previous name, any debt they left, and people with similar
 // names.
-func describeStanding(t *cli.Terminal, m api.Member) string {
+func describeStanding(t *cli.Terminal, m peopleapi.Member) string {
 	parts := []string{t.Word(m.ShownStanding())}
 	if m.WithoutDevice {
 		parts = append(parts, t.Tr("no device"))
@@ -90,7 +95,7 @@ func describeStanding(t *cli.Terminal, m api.Member) string {
 }
 
 // standingCell is [describeStanding] for a table. The piped form is a released format.
-func standingCell(t *cli.Terminal, m api.Member) string {
+func standingCell(t *cli.Terminal, m peopleapi.Member) string {
 	if t.TTY {
 		return describeStanding(t, m)
 	}
@@ -109,7 +114,7 @@ func standingCell(t *cli.Terminal, m api.Member) string {
 	return text
 }
 
-func printMember(t *cli.Terminal, m api.Member) {
+func printMember(t *cli.Terminal, m peopleapi.Member) {
 	fmt.Fprintln(t.Out, cli.Line(m.Name))
 	t.PrintFields("status", describeStanding(t, m), "since", t.OptionalTime(m.Since), "roles", formatRoles(m, t.Word),
 		"invited by", cli.NameOf(m.Sponsor), "last seen", t.OptionalTime(m.Heard), "id", m.ID.String())
@@ -124,15 +129,15 @@ func printMember(t *cli.Terminal, m api.Member) {
 }
 
 func memberRegisterCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.RegisterRoute, printRegister, &cobra.Command{
+	return cli.ListCmd(t, peopleapi.RegisterRoute, printRegister, &cobra.Command{
 		Use: "register [ID]", Short: "Show the register of members, now or as of a decision",
 		Long: `Shows each person's status, when it began, and the decision or record that set it. Give
 the ID of a decision or any other record to see the register just after it took effect.
 Dates come from the clock of the device that signed each record.`,
-	}, func(q *api.RegisterRequest, in *cli.Inputs) { in.Optional(&q.AsOf) })
+	}, func(q *peopleapi.RegisterRequest, in *cli.Inputs) { in.Optional(&q.AsOf) })
 }
 
-func printRegister(t *cli.Terminal, out api.RegisterResponse) {
+func printRegister(t *cli.Terminal, out peopleapi.RegisterResponse) {
 	var rows [][]string
 	for _, p := range out.People {
 		by, title, _ := shared.DescribeDecision(t, p.Decision, p.Act.String())
@@ -149,7 +154,7 @@ func printRegister(t *cli.Terminal, out api.RegisterResponse) {
 	t.Note("! some entries are pending and may change (last change: %s)", t.When(out.Time))
 }
 
-func describeDevice(t *cli.Terminal, d api.Device) string {
+func describeDevice(t *cli.Terminal, d peopleapi.Device) string {
 	s := d.Name + ", " + t.Word(d.State)
 	if d.Teller {
 		s += ", " + t.Word("teller")
@@ -164,7 +169,7 @@ func describeDevice(t *cli.Terminal, d api.Device) string {
 func proposeMembers(t *cli.Terminal, ctx context.Context, people []string) error {
 	var m api.CommandResult
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		m, err = c.ProposeMembers(ctx, people)
+		m, err = peopleapi.ProposeMembers(c, ctx, people)
 		return err
 	})
 	if err != nil {
@@ -196,11 +201,11 @@ func memberLeaveCmd(t *cli.Terminal) *cobra.Command {
 With a new invitation and your recovery phrase, you can rejoin as a guest with the same
 account.`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := cli.CallRoute(t, c.Context(), api.StatusRoute, api.StatusRequest{})
+			s, err := cli.CallRoute(t, c.Context(), allapi.StatusRoute, allapi.StatusRequest{})
 			if err != nil {
 				return err
 			}
-			if u, err := cli.CallRoute(t, c.Context(), api.UnsettledRoute, api.WhoRequest{}); err == nil &&
+			if u, err := cli.CallRoute(t, c.Context(), booksapi.UnsettledRoute, api.WhoRequest{}); err == nil &&
 				u.Warning != nil {
 				t.Note("! %s", u.Warning.Text)
 			}
@@ -225,7 +230,7 @@ account.`,
 }
 
 // finalBalance describes the balance that stays on the account of someone who leaves.
-func finalBalance(t *cli.Terminal, balances []api.Balance) string {
+func finalBalance(t *cli.Terminal, balances []booksapi.Balance) string {
 	isZero := func(amount string) bool { return strings.Trim(amount, "0.") == "" }
 	var all []string
 	owes := false
@@ -249,12 +254,12 @@ func finalBalance(t *cli.Terminal, balances []api.Balance) string {
 
 // memberWords are the words on screen for people and their roles.
 var memberWords = cli.WordTable{
-	"associate":   cli.Msg("guest"),
-	"resting":     cli.Msg("inactive"),
-	api.Suspended: cli.Msg("suspended"),
-	"died":        cli.Msg("deceased"),
-	"resigned":    cli.Msg("resigned"),
-	"founder":     cli.Msg("founder"),
-	"sponsor":     cli.Msg("membership admin"),
-	"teller":      cli.Msg("teller"),
+	"associate":         cli.Msg("guest"),
+	"resting":           cli.Msg("inactive"),
+	peopleapi.Suspended: cli.Msg("suspended"),
+	"died":              cli.Msg("deceased"),
+	"resigned":          cli.Msg("resigned"),
+	"founder":           cli.Msg("founder"),
+	"sponsor":           cli.Msg("membership admin"),
+	"teller":            cli.Msg("teller"),
 }

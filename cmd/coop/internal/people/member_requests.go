@@ -11,17 +11,18 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 func memberWaitingCmd(t *cli.Terminal) *cobra.Command {
-	return cli.ListCmd(t, api.NewcomersRoute, printJoinRequests, &cobra.Command{
+	return cli.ListCmd(t, peopleapi.NewcomersRoute, printJoinRequests, &cobra.Command{
 		Use: "waiting", Short: "List join requests", Aliases: []string{"requests"},
 	}, nil)
 }
 
-func printJoinRequests(t *cli.Terminal, out api.NewcomersResponse) {
+func printJoinRequests(t *cli.Terminal, out peopleapi.NewcomersResponse) {
 	var rows [][]string
-	all := api.NewcomersResponse{Newcomers: slices.Concat(out.Newcomers, out.Carried)}
+	all := peopleapi.NewcomersResponse{Newcomers: slices.Concat(out.Newcomers, out.Carried)}
 	for _, n := range cli.Limited(t, all).Newcomers {
 		if t.TTY && !t.Quiet { // a table could truncate the verification code
 			fmt.Fprintf(t.Out, "%s (%s)\n", cli.Line(n.Name), cli.Line(n.Device))
@@ -71,7 +72,7 @@ const joinRequestHelp = `Select the request by name, by its ID from "coop member
 code with hyphens between the words.`
 
 func memberRefuseCmd(t *cli.Terminal) *cobra.Command {
-	return cli.QueryCmd(t, api.RefuseRoute, func(t *cli.Terminal, out api.RefuseResponse) {
+	return cli.QueryCmd(t, peopleapi.RefuseRoute, func(t *cli.Terminal, out peopleapi.RefuseResponse) {
 		t.Note("✓ declined the join request from %s", out.Name)
 	}, &cobra.Command{
 		Use: "decline NAME|REQUEST", Short: "Decline a join request", SuggestFor: []string{"refuse", "reject"},
@@ -79,7 +80,7 @@ func memberRefuseCmd(t *cli.Terminal) *cobra.Command {
 revoke the invitation too.
 
 ` + joinRequestHelp,
-	}, func(q *api.RefuseRequest, in *cli.Inputs) { in.Required(&q.Who) })
+	}, func(q *peopleapi.RefuseRequest, in *cli.Inputs) { in.Required(&q.Who) })
 }
 
 // admitMember approves a join request. If the user is not a membership admin, the node forwards the request instead.
@@ -108,7 +109,7 @@ vote on. Find it with "coop member waiting", and ask the person to read out the
 verification code on their screen before you vote.`,
 		Example: "coop member recover Bo",
 		RunE: func(c *cobra.Command, a []string) error {
-			return printInvitation(t, c, api.InviteRequest{Of: a[0]},
+			return printInvitation(t, c, peopleapi.InviteRequest{Of: a[0]},
 				t.Tr("with their recovery phrase, they run: coop join - --as DEVICE-NAME --words -"),
 				t.Tr("without it (the members must vote): coop join - --as %s", cli.Line(a[0])),
 				t.Tr("if it was stolen and they have a spare phrase: coop join - --as %s --spare-words -",

@@ -12,15 +12,16 @@ import (
 	"coop/node/command"
 	"coop/node/service/messages"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 func messageCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{Use: "message", Aliases: []string{"messages"}, Short: "Send and read private messages"}
 	c.AddCommand(
 		messageSendCmd(t),
-		cli.ListCmd(t, api.MessagesRoute, printMessages, &cobra.Command{
+		cli.ListCmd(t, peopleapi.MessagesRoute, printMessages, &cobra.Command{
 			Use: "list [PERSON]", Short: "List your messages, latest first",
-		}, func(q *api.MessagesRequest, in *cli.Inputs) {
+		}, func(q *peopleapi.MessagesRequest, in *cli.Inputs) {
 			in.Optional(&q.With)
 			in.StringVar(&q.About, "about", "", "ID of a listing, a deal or a payment")
 			in.StringVar(&q.Search, "search", "", "only messages with these words")
@@ -28,14 +29,16 @@ func messageCmd(t *cli.Terminal) *cobra.Command {
 		messageReadCmd(t),
 		confirmedCmd(t, &cobra.Command{Use: "erase ID --yes", Short: "Erase a message that you wrote"},
 			func(cmd *messages.EraseMessage, in *cli.Inputs) { in.Required(&cmd.ID) }),
-		cli.QueryCmd(t, api.MuteMessagesRoute, func(t *cli.Terminal, _ api.Nothing) {
+		cli.QueryCmd(t, peopleapi.MuteMessagesRoute, func(t *cli.Terminal, _ api.Nothing) {
 			t.Note("✓ muted on this device")
 		},
 			&cobra.Command{Use: "mute PERSON", Short: "Stop being told about a person's messages"},
-			func(q *api.MuteRequest, in *cli.Inputs) { in.Required(&q.Who) }),
-		cli.QueryCmd(t, api.MuteMessagesRoute, func(t *cli.Terminal, _ api.Nothing) { t.Note("✓ no longer muted") },
+			func(q *peopleapi.MuteRequest, in *cli.Inputs) { in.Required(&q.Who) }),
+		cli.QueryCmd(t, peopleapi.MuteMessagesRoute, func(t *cli.Terminal, _ api.Nothing) {
+			t.Note("✓ no longer muted")
+		},
 			&cobra.Command{Use: "unmute PERSON", Short: "Be told about a person's messages again"},
-			func(q *api.MuteRequest, in *cli.Inputs) { q.Unmute = true; in.Required(&q.Who) }),
+			func(q *peopleapi.MuteRequest, in *cli.Inputs) { q.Unmute = true; in.Required(&q.Who) }),
 	)
 	return c
 }
@@ -51,8 +54,8 @@ func messageSendCmd(t *cli.Terminal) *cobra.Command {
 		in.StringVar(&cmd.About, "about", "", "ID of a listing, a deal or a payment")
 	}, func(ctx context.Context, cmd messages.SendMessage) error {
 		return t.SignAndDescribe(ctx, cmd, func(made api.CommandResult) string {
-			latest, _ := cli.CallRoute(t, ctx, api.MessagesRoute,
-				api.MessagesRequest{With: cmd.To, Page: api.Page{Limit: 1}})
+			latest, _ := cli.CallRoute(t, ctx, peopleapi.MessagesRoute,
+				peopleapi.MessagesRequest{With: cmd.To, Page: api.Page{Limit: 1}})
 			if m := latest.Messages; len(m) == 1 && m[0].ID == made.ID && len(m[0].Others) > 0 {
 				return t.Tr("message sent. Other readers: %s", cli.JoinNames(m[0].Others))
 			}
@@ -65,13 +68,13 @@ func messageReadCmd(t *cli.Terminal) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{
 		Use: "read PERSON", Short: "Show a whole conversation, and mark it as read",
 		ValidArgsFunction: t.CompleteWith(shared.CompletePeople),
-	}, func(q *api.MessagesRequest, in *cli.Inputs) {
+	}, func(q *peopleapi.MessagesRequest, in *cli.Inputs) {
 		in.Required(&q.With)
-	}, func(ctx context.Context, q api.MessagesRequest) error {
+	}, func(ctx context.Context, q peopleapi.MessagesRequest) error {
 		return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
-			out, err := cli.FetchAllPages(ctx, c, api.MessagesRoute, q)
+			out, err := cli.FetchAllPages(ctx, c, peopleapi.MessagesRoute, q)
 			if err == nil {
-				_, err = api.Call(ctx, c, api.ReadMessagesRoute, api.WhoRequest{Who: q.With})
+				_, err = api.Call(ctx, c, peopleapi.ReadMessagesRoute, api.WhoRequest{Who: q.With})
 			}
 			if err != nil {
 				return err
@@ -82,7 +85,7 @@ func messageReadCmd(t *cli.Terminal) *cobra.Command {
 }
 
 // printConversation indents the texts, so that none can imitate the heading of another message.
-func printConversation(t *cli.Terminal, messages []api.Message) {
+func printConversation(t *cli.Terminal, messages []peopleapi.Message) {
 	for _, m := range slices.Backward(messages) {
 		t.PrintLines(t.ID(m.ID.String()) + "  " + t.When(m.Time) + "  " + m.From.Name + " → " + m.To.Name)
 		if m.Unreadable != nil {
@@ -96,7 +99,7 @@ func printConversation(t *cli.Terminal, messages []api.Message) {
 	}
 }
 
-func printMessages(t *cli.Terminal, out api.MessagesResponse) {
+func printMessages(t *cli.Terminal, out peopleapi.MessagesResponse) {
 	var rows [][]string
 	for _, m := range out.Messages {
 		rows = append(rows, []string{

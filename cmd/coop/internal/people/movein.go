@@ -10,14 +10,15 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
 	"coop/node/format/movein"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/ordersapi"
 )
 
 // addMoveinCommands adds the commands for imports from other programs.
 func addMoveinCommands(t *cli.Terminal, root *cobra.Command) { root.AddCommand(moveInCmd(t)) }
 
 func moveInCmd(t *cli.Terminal) *cobra.Command {
-	var q api.MoveInRequest
+	var q allapi.MoveInRequest
 	var choices []string
 	c := &cobra.Command{
 		Use: "move-in PROGRAM FILE|-", Short: "Import from Komunitin, TimeOverflow, Foodsoft or Loomio",
@@ -49,7 +50,7 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 					return err
 				}
 			}
-			return cli.CallAndPrint(t, c.Context(), api.MoveInRoute, q, func(out api.MoveInResponse) {
+			return cli.CallAndPrint(t, c.Context(), allapi.MoveInRoute, q, func(out allapi.MoveInResponse) {
 				reportMoveIn(t, out, q.DryRun)
 				if out.Proposals > 0 && q.Day == "" {
 					t.Note("  the balances count from the day of the vote. If you have older slips to enter, use --day")
@@ -70,12 +71,12 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 	return c
 }
 
-func reportMoveIn(t *cli.Terminal, out api.MoveInResponse, dryRun bool) {
+func reportMoveIn(t *cli.Terminal, out allapi.MoveInResponse, dryRun bool) {
 	printMoveInRows(t, out)
 	for _, d := range out.Documents {
 		t.Note("entries in the draft %s: %d", d.Title, d.Entries)
 	}
-	shared.PrintCatalogueChanges(t, api.StockedResponse{Catalogues: out.Catalogues})
+	shared.PrintCatalogueChanges(t, ordersapi.StockedResponse{Catalogues: out.Catalogues})
 	n := out.Counts
 	t.Note("%d new, %d unmatched, %d already imported or proposed", n["new"], n["unmatched"], n["known"]+n["proposed"])
 	for _, why := range out.LeftOut {
@@ -114,7 +115,7 @@ func reportMoveIn(t *cli.Terminal, out api.MoveInResponse, dryRun bool) {
 	t.WarnIfRejected(out.ShutOut)
 }
 
-func printMoveInRows(t *cli.Terminal, out api.MoveInResponse) {
+func printMoveInRows(t *cli.Terminal, out allapi.MoveInResponse) {
 	heading := "TITLE"
 	if out.Kind == string(movein.KindBalances) {
 		heading = "AMOUNT"

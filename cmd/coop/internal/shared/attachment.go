@@ -4,11 +4,11 @@ import (
 	"strings"
 
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // DescribeAttachment names the files of a in one line, with the command that saves them. a may be nil.
-func DescribeAttachment(t *cli.Terminal, a *api.Attached) string {
+func DescribeAttachment(t *cli.Terminal, a *booksapi.Attached) string {
 	switch {
 	case a == nil:
 		return ""

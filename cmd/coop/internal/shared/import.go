@@ -8,7 +8,7 @@ import (
 	"coop/cmd/coop/internal/cli"
 	"coop/crdt/rules/listing"
 	"coop/node/service/orders"
-	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 )
 
 // ParseColumns parses the values of --map, and returns the column of each field.
@@ -53,18 +53,20 @@ func ArticlePrice(t *cli.Terminal, price, unit string, weighed bool) string {
 }
 
 // PrintCatalogueChanges prints the articles that an import adds, changes and removes.
-func PrintCatalogueChanges(t *cli.Terminal, out api.StockedResponse) {
+func PrintCatalogueChanges(t *cli.Terminal, out ordersapi.StockedResponse) {
 	for _, c := range out.Catalogues {
 		t.Note("%s: %d new, %d changed, %d removed, %d unchanged",
 			cli.Line(c.Supplier.Name), len(c.Added), len(c.Changed), len(c.Removed), c.Same)
-		price := func(a api.Article) string { return ArticlePrice(t, cmp.Or(a.WithTax, a.Net), c.Unit, a.Weighed) }
+		price := func(a ordersapi.Article) string {
+			return ArticlePrice(t, cmp.Or(a.WithTax, a.Net), c.Unit, a.Weighed)
+		}
 		for i := 0; i < len(c.Added) && c.Same+len(c.Changed)+len(c.Removed) > 0; i++ {
 			t.Note("  + %s, %s", cli.Line(c.Added[i].Name), price(c.Added[i]))
 		}
 		for _, change := range c.Changed {
 			before, after := price(change.Before), price(change.After)
 			if b, a := change.Before, change.After; b.Measure != a.Measure || b.Case != a.Case {
-				pack := func(a api.Article) string {
+				pack := func(a ordersapi.Article) string {
 					return strings.TrimSuffix(a.Case+" × "+cli.Line(a.Measure), " × ")
 				}
 				before, after = before+" ("+pack(b)+")", after+" ("+pack(a)+")"
@@ -87,7 +89,7 @@ func PrintCatalogueChanges(t *cli.Terminal, out api.StockedResponse) {
 }
 
 // PrintCatalogueNotes prints the remarks on an imported price list.
-func PrintCatalogueNotes(t *cli.Terminal, out api.StockedResponse) {
+func PrintCatalogueNotes(t *cli.Terminal, out ordersapi.StockedResponse) {
 	for _, note := range out.Notes {
 		t.Note("  %s", cli.FormatMessage(note))
 	}
@@ -95,7 +97,7 @@ func PrintCatalogueNotes(t *cli.Terminal, out api.StockedResponse) {
 }
 
 // printOrderUpdates says what an import does to open orders and their baskets.
-func printOrderUpdates(t *cli.Terminal, c api.CatalogueChange) {
+func printOrderUpdates(t *cli.Terminal, c ordersapi.CatalogueChange) {
 	for _, r := range c.Renamed {
 		t.Note("! %q is now %q. It counts as another article, unless you add --same %s", cli.Line(r.Before.Name),
 			cli.Line(r.After.Name), cli.Line(r.After.Code))

@@ -2,12 +2,12 @@ package shared
 
 import (
 	"coop/cmd/coop/internal/cli"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // PrintOpeningSheet prints the lines of an opening balance sheet.
-func PrintOpeningSheet(t *cli.Terminal, s api.OpeningSheet) {
-	print := func(label string, rows []api.OpeningRow) {
+func PrintOpeningSheet(t *cli.Terminal, s booksapi.OpeningSheet) {
+	print := func(label string, rows []booksapi.OpeningRow) {
 		for _, r := range rows {
 			line := cli.Line(r.Name) + " " + t.Sum(r.Amount, s.Unit)
 			if r.Class != "" {

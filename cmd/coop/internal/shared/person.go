@@ -8,11 +8,12 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 // CompletePeople offers the names of members to the shell.
 func CompletePeople(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallAllPages(t, ctx, api.MembersRoute, api.MembersRequest{})
+	all, err := cli.CallAllPages(t, ctx, peopleapi.MembersRoute, peopleapi.MembersRequest{})
 	for _, m := range all.Members {
 		out = append(out, cobra.CompletionWithDesc(cli.Line(m.Name), m.Standing))
 	}

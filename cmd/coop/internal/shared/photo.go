@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 )
 
 // AddPhotos stores picture files as photos, and returns names with the new photos' names appended.
@@ -17,7 +18,7 @@ func AddPhotos(t *cli.Terminal, ctx context.Context, names, files []string) (*[]
 		var p api.Photo
 		b, err := t.ReadInputWith(path, node.ReadPicture)
 		if err == nil {
-			p, err = cli.CallRoute(t, ctx, api.AddPhotoRoute, api.AddPhotoRequest{Picture: b})
+			p, err = cli.CallRoute(t, ctx, marketapi.AddPhotoRoute, marketapi.AddPhotoRequest{Picture: b})
 		} else if !reason.Is(err, "photo/long") {
 			return nil, err // it names the file already
 		}
@@ -32,7 +33,7 @@ func AddPhotos(t *cli.Terminal, ctx context.Context, names, files []string) (*[]
 }
 
 // DescribePhotos lists the dimensions of a listing's photos, and marks those that are not on this computer.
-func DescribePhotos(t *cli.Terminal, l api.Listing) string {
+func DescribePhotos(t *cli.Terminal, l marketapi.Listing) string {
 	var all []string
 	for _, p := range l.Photos {
 		one := fmt.Sprintf("%d × %d", p.Width, p.Height)
@@ -46,7 +47,7 @@ func DescribePhotos(t *cli.Terminal, l api.Listing) string {
 
 // SavePhoto exports the large size of a photo.
 func SavePhoto(t *cli.Terminal, ctx context.Context, photo api.Photo, path string) error {
-	p, err := cli.CallRoute(t, ctx, api.PhotoRoute, api.IDRequest{ID: photo.Large.String()})
+	p, err := cli.CallRoute(t, ctx, marketapi.PhotoRoute, api.IDRequest{ID: photo.Large.String()})
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // DescribeDecision returns the ID and title of a decision, and what its confirmation is waiting for. If d is nil, it
@@ -20,7 +21,7 @@ func DescribeDecision(t *cli.Terminal, d *api.Decision, act string) (id, title s
 
 // CompleteProposals offers the IDs of proposals to the shell.
 func CompleteProposals(t *cli.Terminal, ctx context.Context) (out []cobra.Completion, err error) {
-	all, err := cli.CallRoute(t, ctx, api.ProposalsRoute, api.ProposalsRequest{})
+	all, err := cli.CallRoute(t, ctx, decideapi.ProposalsRoute, decideapi.ProposalsRequest{})
 	for _, p := range all.Proposals {
 		out = append(out, cobra.CompletionWithDesc(p.ID.Short(), cli.Line(p.Title)))
 	}
@@ -41,7 +42,7 @@ func HintAfterOpening(t *cli.Terminal, ctx context.Context, m api.CommandResult,
 	if t.Quiet || t.JSON {
 		return usual
 	}
-	p, err := cli.CallRoute(t, ctx, api.ProposalRoute, api.IDRequest{ID: m.ID.String()})
+	p, err := cli.CallRoute(t, ctx, decideapi.ProposalRoute, api.IDRequest{ID: m.ID.String()})
 	if err == nil && p.Secret != nil {
 		return SupportHint(t)
 	}

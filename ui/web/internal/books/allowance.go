@@ -10,6 +10,7 @@ import (
 	"coop/node/service/orders"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -36,7 +37,7 @@ var allowanceSubject = kit.Subject{
 
 // costsPage is the data of the page of costs.
 type costsPage struct {
-	Allowances              []api.SpendingAllowance
+	Allowances              []booksapi.SpendingAllowance
 	Waiting, Spent, Earlier []costRow
 	Approvable              string // the spent costs that the user may approve, separated by spaces
 	HasTakenBack            bool   // whether Spent leaves out costs of which nothing remains
@@ -44,12 +45,12 @@ type costsPage struct {
 }
 
 type costRow struct {
-	api.Cost
+	booksapi.Cost
 	Changed string // see changedInvoice
 }
 
 // changedInvoice returns the ID of the [orders.ChangedInvoice] of a cost, or "".
-func changedInvoice(pr *api.Presenter, c api.Cost) string {
+func changedInvoice(pr *api.Presenter, c booksapi.Cost) string {
 	stored, _ := pr.State.Allowances.Costs.Get(c.ID)
 	if in, changed := orders.ChangedInvoice(pr.State, stored); changed {
 		return in.ID.String()
@@ -58,8 +59,8 @@ func changedInvoice(pr *api.Presenter, c api.Cost) string {
 }
 
 func showCosts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	open, err := api.CostsRoute.Whole(pr, api.CostsRequest{Open: true})
-	all, laterErr := api.CostsRoute.Answer(pr, api.CostsRequest{Page: api.Page{After: r.Query("after")}})
+	open, err := booksapi.CostsRoute.Whole(pr, booksapi.CostsRequest{Open: true})
+	all, laterErr := booksapi.CostsRoute.Answer(pr, booksapi.CostsRequest{Page: api.Page{After: r.Query("after")}})
 	d, shown := costsPage{Allowances: open.Allowances, Next: all.Next}, map[record.ID]string{}
 	for _, c := range slices.Concat(open.Costs, all.Costs) {
 		shown[c.ID] = kit.Shown(pr, c.ID)

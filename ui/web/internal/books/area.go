@@ -6,6 +6,8 @@ import (
 	"html/template"
 
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -30,11 +32,11 @@ func templateFuncs(v kit.Translator) template.FuncMap {
 	return template.FuncMap{
 		"books":  func(f kit.Frame) booksHelpers { return booksHelpers{f} },
 		"charts": func(f kit.Frame) reportCharts { return reportCharts{f} },
-		"wide":   func(a api.Balance, marked string) template.HTML { return balanceBar(v, a, marked) },
-		"meter":  func(item api.Budget) template.HTML { return budgetMeter(v, item) },
-		"strip": func(all []api.Balance, me, treasury api.Who) template.HTML {
+		"wide":   func(a booksapi.Balance, marked string) template.HTML { return balanceBar(v, a, marked) },
+		"meter":  func(item booksapi.Budget) template.HTML { return budgetMeter(v, item) },
+		"strip": func(all []booksapi.Balance, me, treasury api.Who) template.HTML {
 			return balanceDotPlot(v, all, me, treasury)
 		},
-		"notFinal": func(all api.TellersResponse) template.HTML { return describePending(v, all) },
+		"notFinal": func(all computerapi.TellersResponse) template.HTML { return describePending(v, all) },
 	}
 }

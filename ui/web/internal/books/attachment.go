@@ -9,17 +9,18 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 // attachmentPage is the data of the page for one attachment.
 type attachmentPage struct {
-	api.Attachment
+	booksapi.Attachment
 	Back string // the page of what it is attached to, or ""
 }
 
 func showAttachment(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	a, err := api.AttachmentRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	a, err := booksapi.AttachmentRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := attachmentPage{Attachment: a}
 	if a.About != nil {
 		d.Back = "/records/" + a.About.String()
@@ -73,7 +74,7 @@ func serveAttachedFile(v *kit.Request) {
 	var file attached.File
 	var data []byte
 	err = v.ReadView(func(pr *api.Presenter) (err error) {
-		file, err = pr.FindAttachedFile(api.AttachedFileRequest{ID: r.PathValue("id"), Number: number})
+		file, err = booksapi.FindAttachedFile(pr, booksapi.AttachedFileRequest{ID: r.PathValue("id"), Number: number})
 		return err
 	})
 	if err == nil {

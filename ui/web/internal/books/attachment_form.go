@@ -6,7 +6,7 @@ import (
 
 	attached "coop/crdt/rules/attachment"
 	"coop/node/service/payments"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -35,7 +35,7 @@ type attachmentForm struct {
 }
 
 // AttachmentForm returns the fields as they were posted, or else as in was, which may be nil.
-func (f booksHelpers) AttachmentForm(was *api.Attached) attachmentForm {
+func (f booksHelpers) AttachmentForm(was *booksapi.Attached) attachmentForm {
 	before := attached.Set{Description: was.Text()}
 	for i := 0; was != nil && i < len(was.Files); i++ {
 		if file, err := attached.ParseFile(was.Files[i].Reference); err == nil {

@@ -18,6 +18,7 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -26,12 +27,12 @@ const maxBankRows = 200
 
 // bankBase is the data that the treasurers' bank pages share.
 type bankBase struct {
-	api.BankResponse
-	api.BankNotesResponse
-	Others       []string     // what can be typed as a counter-account
-	Unpaid       []api.Unpaid // what else can be chosen as one
-	Debts        []api.Unpaid // on the page of one entry, those of its counter-account
-	Chart        []api.Category
+	booksapi.BankResponse
+	booksapi.BankNotesResponse
+	Others       []string          // what can be typed as a counter-account
+	Unpaid       []booksapi.Unpaid // what else can be chosen as one
+	Debts        []booksapi.Unpaid // on the page of one entry, those of its counter-account
+	Chart        []booksapi.Category
 	ShareClasses []string
 	MayReturn    bool // whether the page's form can be about a returned direct debit
 	OfMember     bool // on the page of one entry, whether it is booked to a member or to pay
@@ -39,15 +40,15 @@ type bankBase struct {
 	translator kit.Translator
 	suspense   record.ID
 	treasury   record.ID
-	notesFor   func(payments ...record.ID) api.BankNotesResponse
+	notesFor   func(payments ...record.ID) booksapi.BankNotesResponse
 }
 
 func newBankBase(pr *api.Presenter, r *kit.Request) (d bankBase, err error) {
 	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(pr.State.People.Coop), Others: counterAccounts(pr)}
 	d.treasury = pr.State.People.Coop
-	d.Chart = pr.Categories()
+	d.Chart = booksapi.Categories(pr)
 	if bank.SignersOf(pr.State.People).May(pr.Me.ID) {
-		d.Unpaid = pr.UnpaidChoices()
+		d.Unpaid = booksapi.UnpaidChoices(pr)
 	}
 	for code := range pr.State.Books.Classes.All() {
 		d.ShareClasses = append(d.ShareClasses, string(code))
@@ -56,9 +57,11 @@ func newBankBase(pr *api.Presenter, r *kit.Request) (d bankBase, err error) {
 	if err != nil {
 		return d, err
 	}
-	d.notesFor = func(payments ...record.ID) api.BankNotesResponse { return pr.BankNotesFor(memory, payments...) }
+	d.notesFor = func(payments ...record.ID) booksapi.BankNotesResponse {
+		return booksapi.BankNotesFor(pr, memory, payments...)
+	}
 	d.BankNotesResponse = d.notesFor()
-	d.BankResponse, err = api.BankRoute.Answer(pr, api.Nothing{})
+	d.BankResponse, err = booksapi.BankRoute.Answer(pr, api.Nothing{})
 	return d, err
 }
 
@@ -72,7 +75,7 @@ func counterAccounts(pr *api.Presenter) []string {
 	}
 	for _, o := range pr.State.Ledger.Owners.All() {
 		if o.Kind != ledger.OwnerCapital {
-			names = append(names, pr.OwnerName(o))
+			names = append(names, booksapi.OwnerName(pr, o))
 		}
 	}
 	slices.SortFunc(names, alphabet.Compare)
@@ -85,14 +88,14 @@ func (bankBase) Date(day string) time.Time { return kit.Frame{}.EntryDay(day) }
 func bankAccountPath(id string) string { return BankPath + "/" + url.PathEscape(id) }
 
 // statementPayment returns the payment under which this computer keeps what the bank wrote about an entry.
-func statementPayment(e api.BankEntry) record.ID {
+func statementPayment(e booksapi.BankEntry) record.ID {
 	if e.Whole != nil {
 		return e.Whole.Payment
 	}
 	return e.Payment
 }
 
-func (d *bankBase) loadNotes(entries ...api.BankEntry) {
+func (d *bankBase) loadNotes(entries ...booksapi.BankEntry) {
 	var payments []record.ID
 	for _, e := range entries {
 		payments = append(payments, statementPayment(e))
@@ -101,13 +104,13 @@ func (d *bankBase) loadNotes(entries ...api.BankEntry) {
 }
 
 // NoteOf returns what the bank's statement says about one of the entries of loadNotes, if this computer imported it.
-func (d bankBase) NoteOf(e api.BankEntry) string { return d.Notes[statementPayment(e).String()] }
+func (d bankBase) NoteOf(e booksapi.BankEntry) string { return d.Notes[statementPayment(e).String()] }
 
 // useBankTexts replaces the texts of those entries that this computer imported with what the bank wrote. A customer's
 // name is not in the books, because every member could read it there.
 func useBankTexts(pr *api.Presenter, r *kit.Request, texts map[record.ID]*string) error {
 	memory, err := r.Backend.Node.BankMemory()
-	notes := pr.BankNotesFor(memory, slices.Collect(maps.Keys(texts))...).Notes
+	notes := booksapi.BankNotesFor(pr, memory, slices.Collect(maps.Keys(texts))...).Notes
 	for id, text := range texts {
 		*text = cmp.Or(notes[id.String()], *text)
 	}
@@ -135,10 +138,10 @@ func showBank(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	unpaid, err := api.UnpaidRoute.Answer(pr, api.Nothing{})
-	d.Unpaid = slices.DeleteFunc(slices.Concat(unpaid.Unpaid, unpaid.Dues, unpaid.Wages), func(u api.Unpaid) bool {
+	unpaid, err := booksapi.UnpaidRoute.Answer(pr, api.Nothing{})
+	d.Unpaid = slices.DeleteFunc(slices.Concat(unpaid.Unpaid, unpaid.Dues, unpaid.Wages), func(u booksapi.Unpaid) bool {
 		listedElsewhere := slices.Contains([]string{"payout", "sale", "dues", "wage"}, u.Kind)
-		isPaidOut := func(c api.LeaverCredit) bool { return c.Who.ID == u.ID && c.Unit == u.Unit }
+		isPaidOut := func(c booksapi.LeaverCredit) bool { return c.Who.ID == u.ID && c.Unit == u.Unit }
 		return u.MaybePaid == nil && (listedElsewhere || slices.ContainsFunc(d.Leavers, isPaidOut))
 	})
 	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
@@ -163,10 +166,10 @@ func proposeBankAccount(v *kit.Request) (string, error) {
 // bankAccountPage shows one account's entries, with the forms that sign them.
 type bankAccountPage struct {
 	bankBase
-	api.BankEntriesResponse
-	Today   string        // YYYY-MM-DD
-	CanOpen bool          // whether the account can still get an opening balance
-	Entry   api.BankEntry // on the page of one entry, that entry
+	booksapi.BankEntriesResponse
+	Today   string             // YYYY-MM-DD
+	CanOpen bool               // whether the account can still get an opening balance
+	Entry   booksapi.BankEntry // on the page of one entry, that entry
 }
 
 // Assignment returns the field that says what the page's entry, or a new one, is for.
@@ -176,8 +179,8 @@ func (d bankAccountPage) Assignment(c categoryChoice) purposeChoice {
 
 // AnyConfirmable reports whether the user can confirm anything on the page.
 func (d bankAccountPage) AnyConfirmable() bool {
-	return slices.ContainsFunc(d.Waiting, func(e api.BankEntry) bool { return e.Confirmable }) ||
-		slices.ContainsFunc(d.Balances, func(b api.BankBalance) bool { return b.Confirmable })
+	return slices.ContainsFunc(d.Waiting, func(e booksapi.BankEntry) bool { return e.Confirmable }) ||
+		slices.ContainsFunc(d.Balances, func(b booksapi.BankBalance) bool { return b.Confirmable })
 }
 
 func newBankAccountPage(pr *api.Presenter, r *kit.Request, page api.Page) (d bankAccountPage, err error) {
@@ -185,8 +188,8 @@ func newBankAccountPage(pr *api.Presenter, r *kit.Request, page api.Page) (d ban
 	if d.bankBase, err = newBankBase(pr, r); err != nil {
 		return d, err
 	}
-	d.BankEntriesResponse, err = api.BankEntriesRoute.Answer(pr,
-		api.BankEntriesRequest{Account: r.PathValue("id"), Page: page})
+	d.BankEntriesResponse, err = booksapi.BankEntriesRoute.Answer(pr,
+		booksapi.BankEntriesRequest{Account: r.PathValue("id"), Page: page})
 	account, _ := pr.State.Bank.Accounts.Get(d.Account.ID)
 	d.CanOpen, d.MayReturn = account.Opened == 0, d.Account.Kind == string(ledger.OwnerBank)
 	return d, err
@@ -197,7 +200,7 @@ func showBankAccount(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	slices.SortStableFunc(d.Waiting, func(a, b api.BankEntry) int { // equal dues are easier to check by name
+	slices.SortStableFunc(d.Waiting, func(a, b booksapi.BankEntry) int { // equal dues are easier to check by name
 		return cmp.Or(cmp.Compare(a.Day, b.Day), alphabet.Compare(a.Other.Name, b.Other.Name))
 	})
 	d.loadNotes(slices.Concat(d.Waiting, d.Posted)...)
@@ -226,11 +229,11 @@ func showBankEntry(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 	if err != nil {
 		return out, err
 	}
-	d.Entry, err = pr.AssignableEntry(r.PathValue("entry"))
+	d.Entry, err = booksapi.AssignableEntry(pr, r.PathValue("entry"))
 	d.loadNotes(d.Entry)
 	d.MayReturn = d.MayReturn && kit.ToFloat(d.Entry.Amount) < 0
 	d.OfMember = isMembersMoney(pr, d.Entry.Other)
-	d.Debts = pr.DebtChoices(d.Entry.Other.ID, d.Account.Unit)
+	d.Debts = booksapi.DebtChoices(pr, d.Entry.Other.ID, d.Account.Unit)
 	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -21,7 +22,7 @@ const (
 // purposeChoice is the data of the one field that assigns an entry to something unpaid, a category or an account.
 type purposeChoice struct {
 	categoryChoice
-	Unpaid   []api.Unpaid
+	Unpaid   []booksapi.Unpaid
 	Accounts []string // nil if there are too many
 }
 
@@ -47,12 +48,12 @@ func splitPurpose(value string) (category, account string) {
 
 // payableBy returns what an entry can pay. If its amount is known, those with that amount come first, and those in the
 // other direction are left out.
-func payableBy(all []api.Unpaid, account api.Who, unit, amount string) []api.Unpaid {
-	options := slices.DeleteFunc(slices.Clone(all), func(u api.Unpaid) bool {
+func payableBy(all []booksapi.Unpaid, account api.Who, unit, amount string) []booksapi.Unpaid {
+	options := slices.DeleteFunc(slices.Clone(all), func(u booksapi.Unpaid) bool {
 		opposite := amount != "" && strings.HasPrefix(amount, "-") != strings.HasPrefix(u.Due, "-")
 		return u.Unit != unit || u.ID == account.ID || opposite
 	})
-	rank := func(u api.Unpaid) int {
+	rank := func(u booksapi.Unpaid) int {
 		switch {
 		case u.Due == amount:
 			return 0
@@ -61,7 +62,7 @@ func payableBy(all []api.Unpaid, account api.Who, unit, amount string) []api.Unp
 		}
 		return 1
 	}
-	slices.SortStableFunc(options, func(a, b api.Unpaid) int { return cmp.Compare(rank(a), rank(b)) })
+	slices.SortStableFunc(options, func(a, b booksapi.Unpaid) int { return cmp.Compare(rank(a), rank(b)) })
 	return options[:min(len(options), maxUnpaidChoices)]
 }
 

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/reason"
 	bankfile "coop/node/format/statement"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -22,17 +23,17 @@ type statementUpload struct {
 	Packed  string // the file, compressed for a hidden field
 	Choices string // see readingChoices
 	Format  string
-	api.BankReading
-	Preview *api.BankImportResponse // nil if the file cannot be imported as it is
+	booksapi.BankReading
+	Preview *booksapi.BankImportResponse // nil if the file cannot be imported as it is
 }
 
 // bankImportPage is the form for uploading a statement, and then its preview.
 type bankImportPage struct {
 	bankBase
 	statementUpload
-	Check   []api.BankLine // the lines that need a decision
-	Matched []api.BankLine // the other lines that the import signs
-	More    int            // number of lines of both kinds that are left out
+	Check   []booksapi.BankLine // the lines that need a decision
+	Matched []booksapi.BankLine // the other lines that the import signs
+	More    int                 // number of lines of both kinds that are left out
 }
 
 func showBankImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -61,8 +62,10 @@ func showBankImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 }
 
 // statementRequest returns the import that a form describes.
-func statementRequest(v *kit.Request) (q api.BankImportRequest, err error) {
-	q = api.BankImportRequest{Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != ""}
+func statementRequest(v *kit.Request) (q booksapi.BankImportRequest, err error) {
+	q = booksapi.BankImportRequest{
+		Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != "",
+	}
 	q.Confirmed = true // the preview shows what a confirmation allows, and checkConfirmed requires it
 	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: v.Typed("dates"),
 		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet"),
@@ -97,13 +100,13 @@ func statementRequest(v *kit.Request) (q api.BankImportRequest, err error) {
 }
 
 // readingChoices describes the choices on which the lines of a preview and their numbers depend.
-func readingChoices(q api.BankImportRequest) string {
+func readingChoices(q booksapi.BankImportRequest) string {
 	return fmt.Sprint(q.Layout, q.Account, q.Number, q.Forget)
 }
 
 // dropStaleChoices removes what the form says about lines if the file is now read differently, and reports that.
 // Their numbers may mean other lines now.
-func dropStaleChoices(v *kit.Request, q *api.BankImportRequest) bool {
+func dropStaleChoices(v *kit.Request, q *booksapi.BankImportRequest) bool {
 	if shown := v.Typed("reading"); shown == "" || shown == readingChoices(*q) {
 		return false
 	}
@@ -116,22 +119,22 @@ func dropStaleChoices(v *kit.Request, q *api.BankImportRequest) bool {
 }
 
 // postedChoice returns what the form says about a line. A typed account overrides one that is ticked as correct.
-func postedChoice(v *kit.Request, line int) api.BankChoice {
+func postedChoice(v *kit.Request, line int) booksapi.BankChoice {
 	typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(line)) }
 	category, other := splitPurpose(typed("category"))
 	if other = cmp.Or(other, typed("pays"), typed("to")); other == "" && typed("agree") != "" {
 		category = cmp.Or(category, typed("guessed"))
 	}
 	category = withTaxRate(category, typed("tax"))
-	return api.BankChoice{Line: line, Other: cmp.Or(other, typed("agree")), Category: category,
+	return booksapi.BankChoice{Line: line, Other: cmp.Or(other, typed("agree")), Category: category,
 		Description: typed("description"), Separate: typed("separate") != "", Unnamed: typed("unnamed") != ""}
 }
 
 // previewBankImport keeps the file and its preview for the page. If only an assignment is wrong, the preview is
 // made without the assignments, so that the user can correct them.
-func previewBankImport(v *kit.Request, q api.BankImportRequest) error {
+func previewBankImport(v *kit.Request, q booksapi.BankImportRequest) error {
 	q.DryRun = true
-	preview, err := kit.Call(v, api.BankImportRoute, q)
+	preview, err := kit.Call(v, booksapi.BankImportRoute, q)
 	if shared.AsksEncoding(v, err) {
 		v.PostForm.Set("packed", kit.PackFile(q.File))
 		return err
@@ -139,14 +142,14 @@ func previewBankImport(v *kit.Request, q api.BankImportRequest) error {
 	failed := err
 	if failed != nil && q.Assign != nil {
 		q.Assign = nil
-		preview, failed = kit.Call(v, api.BankImportRoute, q)
+		preview, failed = kit.Call(v, booksapi.BankImportRoute, q)
 	}
 	upload := statementUpload{Choices: readingChoices(q)}
 	if failed == nil {
 		upload.Preview = &preview
 	} else {
 		q.Inspect = true
-		preview, failed = kit.Call(v, api.BankImportRoute, q)
+		preview, failed = kit.Call(v, booksapi.BankImportRoute, q)
 	}
 	if failed == nil {
 		upload.Packed = kit.PackFile(q.File)
@@ -167,9 +170,9 @@ func previewStatement(v *kit.Request) (string, error) {
 }
 
 // checkConfirmed fails if the statement may be for another account or has guesses, unless the user has confirmed that.
-func checkConfirmed(v *kit.Request, q api.BankImportRequest) error {
+func checkConfirmed(v *kit.Request, q booksapi.BankImportRequest) error {
 	q.DryRun = true
-	switch preview, err := kit.Call(v, api.BankImportRoute, q); {
+	switch preview, err := kit.Call(v, booksapi.BankImportRoute, q); {
 	case err != nil:
 		return err
 	case preview.Questioned && v.Typed("confirmed") != preview.Account.ID.String():
@@ -180,17 +183,17 @@ func checkConfirmed(v *kit.Request, q api.BankImportRequest) error {
 	return nil
 }
 
-func isGuess(l api.BankLine) bool { return l.Guess }
+func isGuess(l booksapi.BankLine) bool { return l.Guess }
 
-func hasOpenGuess(v *kit.Request, lines []api.BankLine) bool {
-	return slices.ContainsFunc(lines, func(l api.BankLine) bool {
+func hasOpenGuess(v *kit.Request, lines []booksapi.BankLine) bool {
+	return slices.ContainsFunc(lines, func(l booksapi.BankLine) bool {
 		return l.Guess && v.Typed("divided-"+strconv.Itoa(l.Line)) == ""
 	})
 }
 
 // IsDivided reports whether the guess about a line is its division among several accounts or categories.
 // Ticking that must assign it to none of them.
-func (bankImportPage) IsDivided(l api.BankLine) bool {
+func (bankImportPage) IsDivided(l booksapi.BankLine) bool {
 	divisions := []string{"doubt/several-parties", "doubt/several-sales", "doubt/split-before", "doubt/whole-pay-list"}
 	return l.Guess && l.Doubt != nil && slices.Contains(divisions, l.Doubt.Code)
 }
@@ -207,9 +210,9 @@ func importStatement(v *kit.Request) (string, error) {
 	if dropStaleChoices(v, &q) {
 		return kit.ShowAgain, previewBankImport(v, q)
 	}
-	var done api.BankImportResponse
+	var done booksapi.BankImportResponse
 	if err = checkConfirmed(v, q); err == nil {
-		done, err = api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.BankImportRoute, q)
+		done, err = api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, booksapi.BankImportRoute, q)
 	}
 	if err != nil {
 		_ = previewBankImport(v, q) // the import's own error is the one to show
@@ -222,22 +225,22 @@ func importStatement(v *kit.Request) (string, error) {
 // statementLines is a list of a preview's lines, with the page that shows it.
 type statementLines struct {
 	Frame any
-	Lines []api.BankLine
+	Lines []booksapi.BankLine
 }
 
 // Listing returns the argument of the template that lists lines.
-func (bankImportPage) Listing(frame any, lines []api.BankLine) statementLines {
+func (bankImportPage) Listing(frame any, lines []booksapi.BankLine) statementLines {
 	return statementLines{frame, lines}
 }
 
 // statementLine is a preview's line, with the page that shows it.
 type statementLine struct {
 	Frame any
-	api.BankLine
+	booksapi.BankLine
 }
 
 // Editing returns the argument of the template with a line's fields.
-func (bankImportPage) Editing(frame any, l api.BankLine) statementLine {
+func (bankImportPage) Editing(frame any, l booksapi.BankLine) statementLine {
 	return statementLine{frame, l}
 }
 

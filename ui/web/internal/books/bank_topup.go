@@ -8,35 +8,36 @@ import (
 	bankfile "coop/node/format/statement"
 	"coop/node/service/banking"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // topUpPage shows how to top up by bank transfer, and the form for a payout.
 type topUpPage struct {
-	api.TopUpResponse                   // zero if the co-op has no account
-	Accounts          []api.BankAccount // the co-op's accounts
-	Picture           template.HTML     // the QR code, or ""
-	Payouts           []api.Payout      // the user's open ones
-	Review            string            // the amount of the payout that the user is asked to confirm, or ""
+	booksapi.TopUpResponse                        // zero if the co-op has no account
+	Accounts               []booksapi.BankAccount // the co-op's accounts
+	Picture                template.HTML          // the QR code, or ""
+	Payouts                []booksapi.Payout      // the user's open ones
+	Review                 string                 // the amount of the payout that the user is asked to confirm, or ""
 }
 
 // Grouped separates an IBAN into groups of four characters.
 func (topUpPage) Grouped(code string) string { return bankfile.Grouped(code) }
 
 func showTopUp(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	all, err := api.BankRoute.Answer(pr, api.Nothing{})
+	all, err := booksapi.BankRoute.Answer(pr, api.Nothing{})
 	d := topUpPage{Accounts: all.Accounts}
 	out = kit.Page{Template: "top-up", Title: "Top up", Data: &d, Style: "bank"}
 	if err != nil || len(all.Accounts) == 0 {
 		return out, err
 	}
-	q := api.TopUpRequest{Account: r.Query("account")}
-	if d.TopUpResponse, err = api.TopUpRoute.Answer(pr, q); err != nil {
+	q := booksapi.TopUpRequest{Account: r.Query("account")}
+	if d.TopUpResponse, err = booksapi.TopUpRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	q.Amount = r.Query("sum")
-	if withAmount, err := api.TopUpRoute.Answer(pr, q); err == nil {
+	if withAmount, err := booksapi.TopUpRoute.Answer(pr, q); err == nil {
 		d.TopUpResponse = withAmount
 	} else {
 		r.Err = r.LocalizeError(pr.Error(err))

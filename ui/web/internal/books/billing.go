@@ -11,23 +11,25 @@ import (
 	"coop/node/service/billing"
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // billingPage has the drafts of all clients.
 type billingPage struct {
-	api.InvoiceDraftsResponse
+	ordersapi.InvoiceDraftsResponse
 	Clients []api.Who
 	Day     string // of the invoices
 }
 
 func showBilling(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := billingPage{Day: r.Today()}
-	q := api.InvoiceDraftsRequest{Through: r.FormValue("through")}
+	q := booksapi.InvoiceDraftsRequest{Through: r.FormValue("through")}
 	if day := r.Typed("day"); day != "" && r.Err == nil {
 		d.Day, q.Day = day, day
 	}
-	d.InvoiceDraftsResponse, err = api.InvoiceDraftsRoute.Answer(pr, q)
+	d.InvoiceDraftsResponse, err = ordersapi.InvoiceDraftsRoute.Answer(pr, q)
 	for _, c := range work.Clients(pr.View) {
 		if !c.Archived {
 			d.Clients = append(d.Clients, api.Who{ID: c.ID, Name: c.Name})
@@ -40,7 +42,8 @@ func issueInvoices(v *kit.Request) (string, error) {
 	cmd := billing.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
 	if shown := v.Typed("shown-day"); shown != "" && shown != cmd.Day {
 		// Do fails too
-		all, _ := kit.Call(v, api.InvoiceDraftsRoute, api.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
+		all, _ := kit.Call(v, ordersapi.InvoiceDraftsRoute,
+			booksapi.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
 		if slices.ContainsFunc(all.Drafts, isDatedOutOfOrder) {
 			return kit.ShowAgain, nil
 		}
@@ -49,16 +52,16 @@ func issueInvoices(v *kit.Request) (string, error) {
 	return "/billing/print?day=" + url.QueryEscape(cmd.Day), err
 }
 
-func isDatedOutOfOrder(d api.InvoiceDraft) bool {
+func isDatedOutOfOrder(d booksapi.InvoiceDraft) bool {
 	return slices.ContainsFunc(d.Warnings, func(s *api.Localized) bool { return s.Code == "billing/date-order" })
 }
 
 // draftPage is the form for one invoice or credit note, or the review of what was posted in it.
 type draftPage struct {
-	api.InvoiceDraft
-	Rows  []api.InvoiceLine
+	booksapi.InvoiceDraft
+	Rows  []booksapi.InvoiceLine
 	Rates []rateOption
-	Chart []api.Category
+	Chart []booksapi.Category
 	Extra bool     // see [billing.IssueInvoice]
 	Later []string // likewise
 
@@ -80,14 +83,14 @@ func draftQuery(v *kit.Request) billing.IssueInvoice {
 func showInvoiceDraft(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	cmd := draftQuery(r)
 	if r.Reviewing {
-		return showReview(pr, r, api.InvoiceDraftRoute, typedDraft(r))
+		return showReview(pr, r, booksapi.InvoiceDraftRoute, typedDraft(r))
 	}
-	d := draftPage{Extra: cmd.Extra, Later: cmd.Later, Chart: pr.Categories()}
+	d := draftPage{Extra: cmd.Extra, Later: cmd.Later, Chart: booksapi.Categories(pr)}
 	if query := r.URL.Query(); !query.Has("waive") {
 		query.Set("waive", "1")
 		d.WaivePath = "?" + query.Encode()
 	}
-	if d.InvoiceDraft, err = api.InvoiceDraftRoute.Answer(pr, cmd); err != nil {
+	if d.InvoiceDraft, err = booksapi.InvoiceDraftRoute.Answer(pr, cmd); err != nil {
 		return out, err
 	}
 	d.Rates = taxRateOptions(r.Translator, d.Chart)
@@ -107,7 +110,7 @@ func showInvoiceDraft(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 		d.Rows = nil // the posted fields have them all, and the draft may have changed since
 	}
 	for len(d.Rows) < min(rows, invoice.MaxLines) {
-		d.Rows = append(d.Rows, api.InvoiceLine{Quantity: "1"})
+		d.Rows = append(d.Rows, booksapi.InvoiceLine{Quantity: "1"})
 	}
 	return kit.Page{Template: "billing-draft", Title: "Invoice for {0}", TitleArg: d.Client.Name, Data: d,
 		Style: billingStyle}, nil
@@ -115,7 +118,7 @@ func showInvoiceDraft(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 
 // showReview shows a draft as its client would get it.
 func showReview[W any](
-	pr *api.Presenter, r *kit.Request, route api.Route[W, api.InvoiceDraft], w W,
+	pr *api.Presenter, r *kit.Request, route api.Route[W, booksapi.InvoiceDraft], w W,
 ) (out kit.Page, err error) {
 	d := draftPage{Posted: r.InputFields()}
 	if d.InvoiceDraft, err = route.Answer(pr, w); err == nil {
@@ -163,10 +166,10 @@ func waiveInvoice(v *kit.Request) (string, error) {
 
 func showCreditForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if r.Reviewing {
-		return showReview(pr, r, api.CreditDraftRoute, typedCredit(r))
+		return showReview(pr, r, booksapi.CreditDraftRoute, typedCredit(r))
 	}
 	var d draftPage
-	d.ClientInvoice, err = api.ClientInvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d.ClientInvoice, err = booksapi.ClientInvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	for _, t := range d.Taxes {
 		d.Rates = append(d.Rates, newRateOption(r.Translator, t.Rate))
 	}

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/internal/parse"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -25,11 +26,11 @@ type printPage struct {
 	Sheets  []template.HTML
 	Day     string // set if it has the invoices of a day
 	Drafts  bool   // whether any lacks its number so far
-	Assumed bool   // see [api.OverdueInvoice]
+	Assumed bool   // see [booksapi.OverdueInvoice]
 
 	// Only the page of one invoice has these.
-	Invoice *api.InvoiceResponse
-	Printed api.ClientInvoice
+	Invoice *booksapi.InvoiceResponse
+	Printed booksapi.ClientInvoice
 }
 
 // letter is the data of a document for a client.
@@ -41,7 +42,7 @@ type letter[T any] struct {
 }
 
 func renderLetter[T any](
-	pr *api.Presenter, r *kit.Request, name, language string, of T, to *api.PayTo,
+	pr *api.Presenter, r *kit.Request, name, language string, of T, to *booksapi.PayTo,
 ) (template.HTML, error) {
 	d := letter[T]{Of: of, Letter: pr.State.Invoices.Setup().Letter}
 	if to != nil {
@@ -59,17 +60,17 @@ func renderLetter[T any](
 	return r.RenderIn(pr, language, printTemplate, name, d)
 }
 
-func renderInvoice(pr *api.Presenter, r *kit.Request, in api.ClientInvoice) (template.HTML, error) {
+func renderInvoice(pr *api.Presenter, r *kit.Request, in booksapi.ClientInvoice) (template.HTML, error) {
 	sheet := struct {
-		api.ClientInvoice
+		booksapi.ClientInvoice
 		Paid bool
-	}{in, pr.IsPaid(in)}
+	}{in, booksapi.IsPaid(pr, in)}
 	return renderLetter(pr, r, "invoice-sheet", in.Language, sheet, in.PayTo)
 }
 
 // add appends an invoice, unless it is a write-off or a waiver, which are not for the client.
 func (d *printPage) add(pr *api.Presenter, r *kit.Request, id record.ID) (err error) {
-	d.Printed, err = api.ClientInvoiceRoute.Answer(pr, api.IDRequest{ID: id.String()})
+	d.Printed, err = booksapi.ClientInvoiceRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	if err != nil || (d.Printed.Kind != "invoice" && d.Printed.Kind != "credit-note") {
 		return err
 	}
@@ -80,7 +81,7 @@ func (d *printPage) add(pr *api.Presenter, r *kit.Request, id record.ID) (err er
 }
 
 // showClientInvoice is the page of an invoice that Coop wrote. Its title becomes the name of a saved PDF file.
-func showClientInvoice(pr *api.Presenter, r *kit.Request, in api.InvoiceResponse) (kit.Page, error) {
+func showClientInvoice(pr *api.Presenter, r *kit.Request, in booksapi.InvoiceResponse) (kit.Page, error) {
 	d := printPage{Invoice: &in}
 	err := d.add(pr, r, in.ID)
 	page := kit.Page{Template: printTemplate, Title: "Invoice {0}", TitleArg: in.Number, Data: d, Style: billingStyle}
@@ -109,12 +110,12 @@ func showInvoicesOfDay(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func showPaymentReminder(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	reminder, err := pr.PaymentReminder(r.PathValue("id"))
+	reminder, err := booksapi.PresentPaymentReminder(pr, r.PathValue("id"))
 	if err != nil {
 		return kit.Page{}, err
 	}
 	sheet, err := renderLetter(pr, r, "reminder-sheet", reminder.Language, reminder, reminder.PayTo)
 	d := printPage{Heading: r.Say("Payment reminder"), Sheets: []template.HTML{sheet}}
-	d.Assumed = slices.ContainsFunc(reminder.Invoices, func(o api.OverdueInvoice) bool { return o.Assumed })
+	d.Assumed = slices.ContainsFunc(reminder.Invoices, func(o booksapi.OverdueInvoice) bool { return o.Assumed })
 	return kit.Page{Template: printTemplate, Title: "Payment reminder", Data: d, Style: billingStyle}, err
 }

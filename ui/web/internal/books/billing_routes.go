@@ -6,7 +6,7 @@ import (
 	"coop/crdt/rules/menu"
 	"coop/node/service/billing"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -54,14 +54,14 @@ var billingSubject = kit.Subject{
 		return map[view.TaskKind]kit.TaskStyle{
 			billing.TaskBillClients: {
 				Tab: invoicesPath, Heading: f.Say("Bill clients"), Action: f.Say("Review drafts"),
-				Path: func(api.Task) string {
+				Path: func(allapi.Task) string {
 					return billingPath + "?through=" + f.Time.AddDate(0, 0, -f.Time.Day()).Format(time.DateOnly)
 				},
 			},
 			billing.TaskOverdueInvoice: {
 				Tab: invoicesPath, Heading: f.Say("Overdue invoices"), Action: f.Say("Print reminder"),
 				MorePath: invoicesPath,
-				Path:     func(t api.Task) string { return "/billing/reminder/" + t.About.ID.String() },
+				Path:     func(t allapi.Task) string { return "/billing/reminder/" + t.About.ID.String() },
 			},
 			billing.TaskRenumberedInvoice: {
 				Tab: invoicesPath, Heading: f.Say("Invoices"), Action: f.Say("Show invoices"),

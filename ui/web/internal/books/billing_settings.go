@@ -7,11 +7,12 @@ import (
 	"coop/internal/alphabet"
 	"coop/node/service/billing"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 func showBillingSetup(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	d, err := api.BillingSetupRoute.Answer(pr, api.Nothing{})
+	d, err := booksapi.BillingSetupRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "billing-setup", Title: "Invoice settings", Data: d}, err
 }
 
@@ -26,14 +27,14 @@ func saveBillingSetup(v *kit.Request) (string, error) {
 
 // termsPage has a client's fees, prices and tax.
 type termsPage struct {
-	api.BillingTerms
+	booksapi.BillingTerms
 	Rates   []rateOption
 	Workers []api.Who
 }
 
 func showBillingTerms(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	terms, err := api.BillingTermsRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
-	d := termsPage{BillingTerms: terms, Rates: taxRateOptions(r.Translator, pr.Categories())}
+	terms, err := booksapi.BillingTermsRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d := termsPage{BillingTerms: terms, Rates: taxRateOptions(r.Translator, booksapi.Categories(pr))}
 	for id, m := range pr.State.People.Members.All() {
 		if m.Full() {
 			d.Workers = append(d.Workers, api.Who{ID: id, Name: m.Name})

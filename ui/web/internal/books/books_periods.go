@@ -7,12 +7,13 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/books"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 // periodsPage lists the accounting periods, and has the form that proposes them.
 type periodsPage struct {
-	api.PeriodsResponse
+	booksapi.PeriodsResponse
 	Months    []time.Time // the choices for the first month
 	ThisMonth string
 	CanVote   bool
@@ -24,7 +25,7 @@ func showPeriods(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	for month := time.January; month <= now.Month()+12; month++ {
 		d.Months = append(d.Months, time.Date(now.Year(), month, 15, 0, 0, 0, 0, time.UTC))
 	}
-	d.PeriodsResponse, err = api.PeriodsRoute.Answer(pr, api.Nothing{})
+	d.PeriodsResponse, err = booksapi.PeriodsRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "periods", Title: "Accounting periods", Data: d, Live: "periods", Style: "books"}, err
 }
 
@@ -41,19 +42,19 @@ func proposePeriods(v *kit.Request) (string, error) {
 
 // periodPage shows one period, with the form for an auditor or a teller.
 type periodPage struct {
-	api.PeriodResponse
+	booksapi.PeriodResponse
 	Units []periodUnit
 }
 
 // periodUnit holds the accounts of one currency.
 type periodUnit struct {
 	Unit     string
-	Accounts []api.PeriodAccount
+	Accounts []booksapi.PeriodAccount
 }
 
 func showPeriod(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d periodPage
-	d.PeriodResponse, err = api.PeriodRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d.PeriodResponse, err = booksapi.PeriodRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	for i, a := range d.Accounts {
 		if i == 0 || a.Unit != d.Accounts[i-1].Unit {
 			d.Units = append(d.Units, periodUnit{Unit: a.Unit})
@@ -80,12 +81,12 @@ func (f booksHelpers) Day(day string) string {
 }
 
 // PeriodDays says when a period begins and ends.
-func (f booksHelpers) PeriodDays(p api.Period) template.HTML {
+func (f booksHelpers) PeriodDays(p booksapi.Period) template.HTML {
 	return f.Say("{0} to {1}", f.Day(p.From), f.Day(p.To))
 }
 
 // PeriodStatus words the status of a period.
-func (f booksHelpers) PeriodStatus(p api.Period) template.HTML {
+func (f booksHelpers) PeriodStatus(p booksapi.Period) template.HTML {
 	switch {
 	case p.Status == "open":
 		return f.Say("In progress")

@@ -4,7 +4,7 @@ import (
 	"coop/crdt/rules/menu"
 	"coop/node/service/books"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -49,11 +49,11 @@ var booksSubject = kit.Subject{
 			books.TaskWitnessPeriod: {Tab: kit.ManageTab, Heading: f.Say("Periods"), Action: f.Say("Review the books")},
 			books.TaskConfirmShares: {
 				Tab: "/money", Heading: f.Say("Shares"), Action: f.Say("Confirm change"),
-				Path: func(api.Task) string { return "/shares" },
+				Path: func(allapi.Task) string { return "/shares" },
 			},
 			books.TaskLimit: {
 				Tab: "/money", Heading: f.Say("Your balance"), Action: f.Say("View account"),
-				Path: func(t api.Task) string { return "/money/" + t.Amounts[0].Unit },
+				Path: func(t allapi.Task) string { return "/money/" + t.Amounts[0].Unit },
 			},
 		}
 	},

@@ -11,12 +11,14 @@ import (
 	"coop/node/command"
 	"coop/node/service/books"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
 // sharesPage shows the user's shares, with the forms that buy, transfer and return some.
 type sharesPage struct {
-	api.SharesResponse
+	booksapi.SharesResponse
 	IsMember bool
 	Members  []api.Who // the other full members
 
@@ -28,24 +30,24 @@ type sharesPage struct {
 type sharesReview struct {
 	sharesPage
 	Action  string // buy, transfer or return
-	Class   api.ShareClass
+	Class   booksapi.ShareClass
 	Count   int
 	Value   string // the price of that many shares
 	Gift    bool
-	To      api.Who              // for a transfer
-	Preview *api.PreviewResponse // for a purchase
+	To      api.Who                   // for a transfer
+	Preview *booksapi.PreviewResponse // for a purchase
 }
 
 func showShares(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := sharesPage{IsMember: pr.Me.Full()}
-	if d.SharesResponse, err = api.SharesRoute.Answer(pr, api.WhoRequest{}); err != nil {
+	if d.SharesResponse, err = booksapi.SharesRoute.Answer(pr, api.WhoRequest{}); err != nil {
 		return out, err
 	}
 	if r.Err == nil && r.PostFormValue("do") == "look" {
 		review, err := loadSharesReview(pr, r, d)
 		return kit.Page{Template: "shares-review", Title: "Shares", Data: review}, err
 	}
-	people, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
+	people, err := peopleapi.MembersRoute.Whole(pr, peopleapi.MembersRequest{})
 	for _, m := range people.Members {
 		if row, _ := pr.State.People.Members.Get(m.ID); row.Full() && m.ID != pr.Me.ID {
 			d.Members = append(d.Members, api.Who{ID: m.ID, Name: m.Name})
@@ -70,13 +72,15 @@ func loadSharesReview(pr *api.Presenter, r *kit.Request, page sharesPage) (d sha
 		return d, err
 	}
 	d = sharesReview{sharesPage: page, Action: r.Typed("action"), Gift: r.Typed("gift") != ""}
-	d.Class = d.Classes[slices.IndexFunc(d.Classes, func(o api.ShareClass) bool { return o.Code == string(c.Code) })]
+	d.Class = d.Classes[slices.IndexFunc(d.Classes, func(o booksapi.ShareClass) bool {
+		return o.Code == string(c.Code)
+	})]
 	d.Count, _ = parse.Int[int](r.Typed("count"))
 	u, _ := pr.State.People.Unit(c.Unit)
 	d.Value = ledger.FormatAmount(int64(d.Count)*c.Price, u)
 	switch d.Action {
 	case "buy":
-		q := api.PreviewRequest{Who: c.Capital.String(), Amount: amount.Plain(d.Value), Unit: c.Unit}
+		q := booksapi.PreviewRequest{Who: c.Capital.String(), Amount: amount.Plain(d.Value), Unit: c.Unit}
 		d.Preview, err = previewPayment(pr, q)
 	case "transfer":
 		d.To, err = findAccount(pr, r.Typed("to"))
@@ -137,9 +141,9 @@ func (f booksHelpers) ShareField(action, class, name, before string) string {
 }
 
 func showShareRegister(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	shares, err := api.SharesRoute.Answer(pr, api.WhoRequest{})
+	shares, err := booksapi.SharesRoute.Answer(pr, api.WhoRequest{})
 	d := struct {
-		api.SharesResponse
+		booksapi.SharesResponse
 		Time time.Time
 	}{shares, pr.Now}
 	return kit.Page{Template: "shares-register", Title: "Share register", Data: d}, err

@@ -11,6 +11,7 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/accounts"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -21,11 +22,11 @@ const spareSplitRows = 3
 type categoryGroup struct {
 	Kind       string
 	Label      template.HTML
-	Categories []api.Category
+	Categories []booksapi.Category
 }
 
 // CategoryGroups groups categories that are sorted by kind.
-func (f booksHelpers) CategoryGroups(all []api.Category) (groups []categoryGroup) {
+func (f booksHelpers) CategoryGroups(all []booksapi.Category) (groups []categoryGroup) {
 	labels := map[category.Kind]template.HTML{
 		category.Income: f.Say("Income"), category.Spending: f.Say("Spending"), category.Asset: f.Say("Assets"),
 		category.Liability: f.Say("Liabilities"), category.Equity: f.Say("Equity"),
@@ -47,16 +48,18 @@ type categoryChoice struct {
 }
 
 // CategoryChoice returns the options of a field, with the posted category selected, or else the one before.
-func (f booksHelpers) CategoryChoice(all []api.Category, field, before string) categoryChoice {
+func (f booksHelpers) CategoryChoice(all []booksapi.Category, field, before string) categoryChoice {
 	chosen, _ := f.Was(field, before).(string)
-	offered := slices.DeleteFunc(slices.Clone(all), func(c api.Category) bool { return c.Hidden && c.Code != chosen })
+	offered := slices.DeleteFunc(slices.Clone(all), func(c booksapi.Category) bool {
+		return c.Hidden && c.Code != chosen
+	})
 	return categoryChoice{field, chosen, f.CategoryGroups(offered)}
 }
 
 // only returns c with the categories that are wanted or chosen.
-func (c categoryChoice) only(wanted func(api.Category) bool) categoryChoice {
+func (c categoryChoice) only(wanted func(booksapi.Category) bool) categoryChoice {
 	out := categoryChoice{Field: c.Field, Chosen: c.Chosen}
-	unwanted := func(o api.Category) bool { return !wanted(o) && o.Code != c.Chosen }
+	unwanted := func(o booksapi.Category) bool { return !wanted(o) && o.Code != c.Chosen }
 	for _, g := range c.Groups {
 		if g.Categories = slices.DeleteFunc(slices.Clone(g.Categories), unwanted); len(g.Categories) > 0 {
 			out.Groups = append(out.Groups, g)
@@ -67,7 +70,7 @@ func (c categoryChoice) only(wanted func(api.Category) bool) categoryChoice {
 
 // WithoutRates leaves out the tax rates, for a form that has a field for them.
 func (c categoryChoice) WithoutRates() categoryChoice {
-	return c.only(func(o api.Category) bool {
+	return c.only(func(o booksapi.Category) bool {
 		_, isRate := category.Code(o.Code).TaxRate()
 		return !isRate
 	})
@@ -75,7 +78,9 @@ func (c categoryChoice) WithoutRates() categoryChoice {
 
 // ForSale leaves the categories of income, and deposits that the co-op will return.
 func (c categoryChoice) ForSale() categoryChoice {
-	return c.only(func(o api.Category) bool { return o.Kind == string(category.Income) || o.Code == "deposits-held" })
+	return c.only(func(o booksapi.Category) bool {
+		return o.Kind == string(category.Income) || o.Code == "deposits-held"
+	})
 }
 
 // splitForm is the data of the fields that divide an amount among categories.
@@ -92,9 +97,9 @@ type splitRow struct {
 }
 
 // SplitForm returns the fields as they were posted, or else with the parts before.
-func (f booksHelpers) SplitForm(all []api.Category, before []api.CategoryPart) (form splitForm) {
+func (f booksHelpers) SplitForm(all []booksapi.Category, before []booksapi.CategoryPart) (form splitForm) {
 	main, rate := "", includedRate(before)
-	positive := func(p api.CategoryPart) bool { return !strings.HasPrefix(p.Amount, "-") }
+	positive := func(p booksapi.CategoryPart) bool { return !strings.HasPrefix(p.Amount, "-") }
 	if i := slices.IndexFunc(before, positive); i >= 0 {
 		main = before[i].Category.Code
 		before = slices.Delete(slices.Clone(before), i, i+1)
@@ -105,7 +110,7 @@ func (f booksHelpers) SplitForm(all []api.Category, before []api.CategoryPart) (
 	} else if i := slices.IndexFunc(before, isZeroRated); i >= 0 && form.Tax != nil {
 		form.Tax.Initial, before = "0", slices.Concat(before[:i], before[i+1:])
 	}
-	rows := slices.Concat(before, make([]api.CategoryPart, spareSplitRows))
+	rows := slices.Concat(before, make([]booksapi.CategoryPart, spareSplitRows))
 	for i, p := range rows[:min(len(rows), category.MaxParts-1)] {
 		n := strconv.Itoa(i + 1)
 		row := splitRow{
@@ -120,7 +125,7 @@ func (f booksHelpers) SplitForm(all []api.Category, before []api.CategoryPart) (
 	return form
 }
 
-func isZeroRated(p api.CategoryPart) bool { return p.Category.Code == string(category.ZeroRated) }
+func isZeroRated(p booksapi.CategoryPart) bool { return p.Category.Code == string(category.ZeroRated) }
 
 // postedCategories reads the fields of a [splitForm]. It returns nil if the form has none.
 func postedCategories(v *kit.Request) *[]string {
@@ -144,7 +149,7 @@ func postedCategories(v *kit.Request) *[]string {
 }
 
 func showCategories(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	d, err := api.CategoriesRoute.Answer(pr, api.Nothing{})
+	d, err := booksapi.CategoriesRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "category-list", Title: "Categories", Data: d}, err
 }
 
@@ -158,8 +163,8 @@ func showCategory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	all := pr.Categories()
-	i := slices.IndexFunc(all, func(o api.Category) bool { return o.Code == string(c.Code) })
+	all := booksapi.Categories(pr)
+	i := slices.IndexFunc(all, func(o booksapi.Category) bool { return o.Code == string(c.Code) })
 	return kit.Page{Template: "category-edit", Title: "Edit category", Data: all[i]}, nil
 }
 
@@ -173,7 +178,7 @@ func editCategory(v *kit.Request) (string, error) {
 }
 
 // includedRate returns the percentage that yields exactly these parts from one category, or "" if there is none.
-func includedRate(parts []api.CategoryPart) string {
+func includedRate(parts []booksapi.CategoryPart) string {
 	if len(parts) != 2 {
 		return ""
 	}

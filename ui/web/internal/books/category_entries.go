@@ -11,6 +11,7 @@ import (
 	"coop/node/service/banking"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -24,9 +25,9 @@ func postedPurpose(v *kit.Request) banking.EntryPurpose {
 
 // bookEntriesPage lists recent corrections and the entries between categories, or the results of a search.
 type bookEntriesPage struct {
-	api.BookEntriesResponse
+	booksapi.BookEntriesResponse
 	Search, Today string
-	Chart         []api.Category
+	Chart         []booksapi.Category
 	Units         []string
 	Unit          string    // the likeliest of them
 	Funds         []api.Who // those that an entry can name, besides the treasury
@@ -34,14 +35,14 @@ type bookEntriesPage struct {
 
 func showBookEntries(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	d := bookEntriesPage{
-		Search: r.Query("q"), Today: r.Today(), Chart: pr.Categories(), Units: view.Units(pr.State),
+		Search: r.Query("q"), Today: r.Today(), Chart: booksapi.Categories(pr), Units: view.Units(pr.State),
 	}
 	if accounts := accounts.BankAccounts(pr.State); len(accounts) > 0 {
 		d.Unit = accounts[0].Unit
 	}
 	d.Funds = ownersOfKind(pr, ledger.OwnerFund)
-	q := api.BookEntriesRequest{Search: d.Search, Page: api.Page{After: r.Query("after")}}
-	d.BookEntriesResponse, err = api.BookEntriesRoute.Answer(pr, q)
+	q := booksapi.BookEntriesRequest{Search: d.Search, Page: api.Page{After: r.Query("after")}}
+	d.BookEntriesResponse, err = booksapi.BookEntriesRoute.Answer(pr, q)
 	return kit.Page{Template: "category-entries", Title: "Entries and corrections", Data: d}, err
 }
 
@@ -55,7 +56,7 @@ func addBookEntry(v *kit.Request) (string, error) {
 // bookEntryPage shows one entry with its receipts and corrections.
 type bookEntryPage struct {
 	bankBase
-	Entry api.BookEntryResponse
+	Entry booksapi.BookEntryResponse
 	Note  string // what the bank's statement says, if this computer imported it
 }
 
@@ -72,10 +73,10 @@ func showBookEntry(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	if d.bankBase, err = newBankBase(pr, r); err != nil {
 		return kit.Page{}, err
 	}
-	d.Entry, err = api.BookEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d.Entry, err = booksapi.BookEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d.BankNotesResponse = d.notesFor(d.Entry.ID)
 	if d.Entry.MayCorrect && d.Entry.Kind == "line" {
-		d.Debts = pr.DebtChoices(d.Entry.Other.ID, d.Entry.Unit)
+		d.Debts = booksapi.DebtChoices(pr, d.Entry.Other.ID, d.Entry.Unit)
 		d.OfMember = isMembersMoney(pr, *d.Entry.Other)
 	}
 	d.Note, d.MayReturn = d.Notes[d.Entry.ID.String()], strings.HasPrefix(d.Entry.Amount, "-")
@@ -113,23 +114,23 @@ func answerEntryCorrection(v *kit.Request) (string, error) {
 
 // entryCorrection is a correction on a [bookEntryPage].
 type entryCorrection struct {
-	api.EntryCorrection
+	booksapi.EntryCorrection
 	names bankBase
 }
 
 // Correction returns the data for the template of one correction.
-func (d bookEntryPage) Correction(c api.EntryCorrection) entryCorrection {
+func (d bookEntryPage) Correction(c booksapi.EntryCorrection) entryCorrection {
 	return entryCorrection{c, d.bankBase}
 }
 
 // entrySide is an entry before or after a correction.
 type entrySide struct {
-	api.EntrySide
+	booksapi.EntrySide
 	Account template.HTML // the name of its counter-account, if it has one
 }
 
 // Side returns the data for the template of one side.
-func (c entryCorrection) Side(side api.EntrySide) entrySide {
+func (c entryCorrection) Side(side booksapi.EntrySide) entrySide {
 	if side.Other == nil && side.PayoutTo == nil {
 		return entrySide{EntrySide: side}
 	}

@@ -13,26 +13,27 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 func showBills(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d struct {
-		Bills   api.BillsResponse
-		Entries api.JournalEntriesResponse
+		Bills   booksapi.BillsResponse
+		Entries booksapi.JournalEntriesResponse
 	}
-	if d.Bills, err = api.BillsRoute.Answer(pr, api.Page{After: r.Query("after")}); err != nil {
+	if d.Bills, err = booksapi.BillsRoute.Answer(pr, api.Page{After: r.Query("after")}); err != nil {
 		return out, err
 	}
-	d.Entries, err = api.JournalEntriesRoute.Answer(pr, api.Page{After: r.Query("entries")})
+	d.Entries, err = booksapi.JournalEntriesRoute.Answer(pr, api.Page{After: r.Query("entries")})
 	return kit.Page{Template: "bills", Title: "Bills", Style: "funds", Data: d}, err
 }
 
 func showBill(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	b, err := api.BillRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	b, err := booksapi.BillRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := struct {
-		api.Bill
+		booksapi.Bill
 		Mine bool // whether the user may cancel it
 	}{b, b.By.ID == pr.Me.ID}
 	if pr.State.Ledger.IsFund(pr.State.People, b.To.ID) {
@@ -42,9 +43,9 @@ func showBill(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func showJournalEntry(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	j, err := api.JournalEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	j, err := booksapi.JournalEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := struct {
-		api.JournalEntry
+		booksapi.JournalEntry
 		Mine bool
 	}{j, j.By.ID == pr.Me.ID}
 	return kit.Page{Template: "journal", Title: "Combined payment", Style: "funds", Data: d}, err
@@ -57,17 +58,17 @@ var batchActions = kit.Actions{"look": reviewBatch, "change": kit.Redisplay, "se
 type batchForm struct {
 	Unit           string // the default
 	People         []api.Who
-	Funds          []api.Fund
+	Funds          []booksapi.Fund
 	Payers, Payees []api.Who // the accounts that a leg can name, apart from the treasury
 	Legs           []int     // the numbers of the rows for legs
 	Today          string
-	Categories     []api.Category
+	Categories     []booksapi.Category
 }
 
 // batchReview shows what a [batchForm] would send. Bill or Entry is set.
 type batchReview struct {
-	Bill   *api.Bill
-	Entry  *api.JournalEntry
+	Bill   *booksapi.Bill
+	Entry  *booksapi.JournalEntry
 	Fields []kit.Field
 }
 
@@ -80,10 +81,10 @@ func showBatchForm(file, title string) func(*api.Presenter, *kit.Request) (kit.P
 			d, err := loadBatchReview(pr, r)
 			return kit.Page{Template: "bill-review", Title: title, Style: "funds", Data: d}, err
 		}
-		funds, err := api.FundsRoute.Answer(pr, api.Nothing{})
+		funds, err := booksapi.FundsRoute.Answer(pr, api.Nothing{})
 		d := batchForm{
 			Unit: shared.LikeliestCurrency(view.Units(pr.State)), People: shared.TradingPeople(pr, true),
-			Funds: funds.Funds, Today: r.Today(), Categories: pr.Categories(),
+			Funds: funds.Funds, Today: r.Today(), Categories: booksapi.Categories(pr),
 		}
 		d.Payers = slices.Concat(d.People, ownersOfKind(pr, ledger.OwnerSupplier, ledger.OwnerSuspense))
 		d.Payees = slices.Concat(d.Payers, ownersOfKind(pr, ledger.OwnerFund))
@@ -99,11 +100,11 @@ func loadBatchReview(pr *api.Presenter, r *kit.Request) (d batchReview, err erro
 	cmd, err := batchCommand(r)
 	switch cmd := cmd.(type) {
 	case payments.SendBill:
-		d.Bill = new(api.Bill)
-		*d.Bill, err = api.BillPreviewRoute.Answer(pr, cmd)
+		d.Bill = new(booksapi.Bill)
+		*d.Bill, err = booksapi.BillPreviewRoute.Answer(pr, cmd)
 	case payments.ProposeJournal:
-		d.Entry = new(api.JournalEntry)
-		*d.Entry, err = api.JournalPreviewRoute.Answer(pr, cmd)
+		d.Entry = new(booksapi.JournalEntry)
+		*d.Entry, err = booksapi.JournalPreviewRoute.Answer(pr, cmd)
 	}
 	d.Fields = carriedFields(r.PostForm)
 	return d, err

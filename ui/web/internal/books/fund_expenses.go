@@ -8,23 +8,24 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // expenseClaimsPage lists all open claims, and a page of the earlier ones.
 type expenseClaimsPage struct {
-	Open, Earlier []api.ExpenseClaim
+	Open, Earlier []booksapi.ExpenseClaim
 	Next          string
 }
 
 func showExpenseClaims(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	page := api.Page{After: r.Query("after")}
-	all, err := api.ExpensesRoute.Answer(pr, api.ExpensesRequest{Page: page})
-	isOpen := func(e api.ExpenseClaim) bool { return e.Status == string(fund.Open) }
+	all, err := booksapi.ExpensesRoute.Answer(pr, booksapi.ExpensesRequest{Page: page})
+	isOpen := func(e booksapi.ExpenseClaim) bool { return e.Status == string(fund.Open) }
 	d := expenseClaimsPage{Earlier: slices.DeleteFunc(all.Expenses, isOpen), Next: all.Next}
 	if err == nil && page.After == "" {
-		all, err = api.ExpensesRoute.Whole(pr, api.ExpensesRequest{Status: string(fund.Open)})
+		all, err = booksapi.ExpensesRoute.Whole(pr, booksapi.ExpensesRequest{Status: string(fund.Open)})
 		d.Open = all.Expenses
 	}
 	return kit.Page{Template: "expenses", Title: "Expenses", Style: "funds", Data: d}, err
@@ -32,23 +33,23 @@ func showExpenseClaims(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 
 // expenseForm is the form for a new claim.
 type expenseForm struct {
-	api.FundsResponse
+	booksapi.FundsResponse
 	Unit, Fund string // the defaults
 	Payees     []api.Who
 	Photos     []api.Photo
 	MaxPhotos  int
 	Today      string
-	Categories []api.Category
+	Categories []booksapi.Category
 }
 
 func showExpenseForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := expenseForm{
 		Unit: shared.LikeliestCurrency(view.Units(pr.State)), Fund: r.Query("fund"),
 		Photos: shared.PhotosForForm(pr, r, nil), MaxPhotos: fund.MaxReceipts, Today: r.Today(),
-		Categories: pr.Categories(),
+		Categories: booksapi.Categories(pr),
 		Payees:     append(shared.TradingPeople(pr, false), ownersOfKind(pr, ledger.OwnerSupplier)...),
 	}
-	d.FundsResponse, err = api.FundsRoute.Answer(pr, api.Nothing{})
+	d.FundsResponse, err = booksapi.FundsRoute.Answer(pr, api.Nothing{})
 	for _, f := range d.Funds {
 		if f.ID.String() == d.Fund && len(f.Balances) == 1 {
 			d.Unit = f.Balances[0].Unit
@@ -72,19 +73,19 @@ func claimExpense(v *kit.Request) (string, error) {
 }
 
 func showExpenseClaim(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	e, err := api.ExpenseRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	e, err := booksapi.ExpenseRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "expense", Title: "Expense claim", Style: "funds", Data: e}, err
 }
 
 func showFunds(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	d, err := api.FundsRoute.Answer(pr, api.Nothing{})
+	d, err := booksapi.FundsRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "funds", Title: "Funds", Style: "funds", Data: d}, err
 }
 
 // fundPage shows a fund with its open claims and its latest payments.
 type fundPage struct {
-	api.Fund
-	Claims   []api.ExpenseClaim
+	booksapi.Fund
+	Claims   []booksapi.ExpenseClaim
 	Payments []api.Payment
 	TopUp    bool // whether a decision can add to it by name
 }
@@ -100,7 +101,7 @@ func showFund(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		return kit.Page{Redirect: "/treasury"}, nil
 	}
 	d.TopUp = d.Decision != nil && pr.Me.Full()
-	payments, err := api.PaymentsRoute.Answer(pr, api.PaymentsRequest{
+	payments, err := booksapi.PaymentsRoute.Answer(pr, booksapi.PaymentsRequest{
 		Who: d.ID.String(), Status: ledger.StatusAccepted.String(), Page: api.Page{Limit: maxFundPayments},
 	})
 	d.Payments = slices.DeleteFunc(payments.Payments, func(p api.Payment) bool { return p.Asked })
@@ -108,11 +109,12 @@ func showFund(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // loadFund returns a fund with its open claims.
-func loadFund(pr *api.Presenter, id string) (api.Fund, []api.ExpenseClaim, error) {
-	found, err := api.FundRoute.Answer(pr, api.IDRequest{ID: id})
+func loadFund(pr *api.Presenter, id string) (booksapi.Fund, []booksapi.ExpenseClaim, error) {
+	found, err := booksapi.FundRoute.Answer(pr, api.IDRequest{ID: id})
 	if err != nil {
 		return found, nil, err
 	}
-	claims, err := api.ExpensesRoute.Whole(pr, api.ExpensesRequest{Fund: found.ID.String(), Status: string(fund.Open)})
+	claims, err := booksapi.ExpensesRoute.Whole(pr,
+		booksapi.ExpensesRequest{Fund: found.ID.String(), Status: string(fund.Open)})
 	return found, claims.Expenses, err
 }

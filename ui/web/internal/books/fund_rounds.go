@@ -3,16 +3,17 @@ package books
 import (
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 func showBudgetRounds(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	d, err := api.RoundsRoute.Answer(pr, api.Page{After: r.Query("after")})
+	d, err := booksapi.RoundsRoute.Answer(pr, api.Page{After: r.Query("after")})
 	return kit.Page{Template: "rounds", Title: "Budget rounds", Style: "funds", Data: d}, err
 }
 
 func showBudgetRound(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	d, err := api.RoundRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d, err := booksapi.RoundRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "round", Title: "Budget round", Style: "funds", Data: d}, err
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/rules/ledger"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -18,19 +19,19 @@ const (
 
 // invoicesPage is the list of all invoices, received and issued.
 type invoicesPage struct {
-	api.InvoicesResponse
-	Overdue            []api.OverdueInvoice // they come first, and are not among the others
-	Query              api.InvoicesRequest
+	booksapi.InvoicesResponse
+	Overdue            []booksapi.OverdueInvoice // they come first, and are not among the others
+	Query              booksapi.InvoicesRequest
 	Suppliers          []api.Who // nil if the list is too short to need a search
 	MayEnter, MayIssue bool      // whether the user may enter a received or an issued invoice
 }
 
 func showInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	d := invoicesPage{Query: api.InvoicesRequest{
+	d := invoicesPage{Query: booksapi.InvoicesRequest{
 		Supplier: r.Query("supplier"), Search: r.Query("q"), Page: api.Page{After: r.Query("after")},
 	}}
 	d.MayEnter, d.MayIssue = checkInvoiceAuthor(pr, false) == nil, checkInvoiceAuthor(pr, true) == nil
-	if d.InvoicesResponse, err = api.InvoicesRoute.Answer(pr, d.Query); err != nil {
+	if d.InvoicesResponse, err = booksapi.InvoicesRoute.Answer(pr, d.Query); err != nil {
 		return out, err
 	}
 	if r.URL.RawQuery != "" || len(d.Invoices) > maxUnfilteredInvoices {
@@ -44,12 +45,12 @@ func showInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // putOverdueFirst moves the overdue invoices to the top of the first page.
 func (d *invoicesPage) putOverdueFirst(pr *api.Presenter) {
-	overdue, _ := api.OverdueRoute.Answer(pr, api.Nothing{}) // without it, they stay in their places
+	overdue, _ := booksapi.OverdueRoute.Answer(pr, api.Nothing{}) // without it, they stay in their places
 	for _, o := range overdue.Invoices {
 		if d.Query.Supplier != "" && d.Query.Supplier != o.Client.ID.String() {
 			continue
 		}
-		d.Invoices = slices.DeleteFunc(d.Invoices, func(in api.Invoice) bool { return in.ID == o.ID })
+		d.Invoices = slices.DeleteFunc(d.Invoices, func(in booksapi.Invoice) bool { return in.ID == o.ID })
 		if d.Query.After == "" {
 			d.Overdue = append(d.Overdue, o)
 		}
@@ -57,7 +58,7 @@ func (d *invoicesPage) putOverdueFirst(pr *api.Presenter) {
 }
 
 func showInvoice(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	in, err := api.InvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	in, err := booksapi.InvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err == nil && in.Billed != "" {
 		return showClientInvoice(pr, r, in)
 	}

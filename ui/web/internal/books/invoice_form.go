@@ -14,6 +14,7 @@ import (
 	"coop/node/service/orders"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -31,7 +32,7 @@ const (
 // invoiceForm is the form that enters or corrects any invoice that was written elsewhere, or the review of what was
 // posted in it. It starts from a party or from an order.
 type invoiceForm struct {
-	Before api.Invoice // the initial values; its ID is zero for a new invoice
+	Before booksapi.Invoice // the initial values; its ID is zero for a new invoice
 	Orders []invoiceOrderChoice
 	Shared bool // whether one of Orders is in progress, so that its baskets can share charges
 	Photos []api.Photo
@@ -39,19 +40,19 @@ type invoiceForm struct {
 	Rates  string // the tax rates of the order's delivery, with which a new invoice starts
 
 	AskAdditional bool // whether the form was refused because it seems to repeat another invoice
-	Review        *api.InvoiceResponse
+	Review        *booksapi.InvoiceResponse
 	Posted        []kit.Field
 
 	// Only a form that starts from a party has these.
 	Parties    []api.Who
-	Funds      []api.Fund
-	Categories []api.Category
-	Late       *api.Localized // see [api.InvoiceResponse]
+	Funds      []booksapi.Fund
+	Categories []booksapi.Category
+	Late       *api.Localized // see [booksapi.InvoiceResponse]
 	MayBuy     bool
 
 	// Only the page of an order has these.
-	Summary  *api.InvoiceSummary
-	Invoices []api.Invoice
+	Summary  *booksapi.InvoiceSummary
+	Invoices []booksapi.Invoice
 }
 
 // invoiceOrderChoice is an order that the form offers.
@@ -82,9 +83,9 @@ func checkInvoiceAuthor(pr *api.Presenter, issued bool) error {
 }
 
 // newInvoice returns the initial values of a new invoice.
-func newInvoice(r *kit.Request, unit string) api.Invoice {
+func newInvoice(r *kit.Request, unit string) booksapi.Invoice {
 	byValue := string(invoice.ByValue)
-	return api.Invoice{Day: r.Today(), Unit: unit, DeliverySharing: byValue, DiscountSharing: byValue}
+	return booksapi.Invoice{Day: r.Today(), Unit: unit, DeliverySharing: byValue, DiscountSharing: byValue}
 }
 
 func showNewInvoice(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -99,10 +100,10 @@ func showOrderInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 	if err != nil {
 		return out, err
 	}
-	d := invoiceForm{Summary: new(pr.InvoiceSummary(o.ID)), Before: newInvoice(r, o.Unit)}
-	d.Before.Supplier.ID, d.Before.Orders = o.Supplier, []api.InvoicePart{{Order: o.ID}}
+	d := invoiceForm{Summary: new(booksapi.PresentInvoiceSummary(pr, o.ID)), Before: newInvoice(r, o.Unit)}
+	d.Before.Supplier.ID, d.Before.Orders = o.Supplier, []booksapi.InvoicePart{{Order: o.ID}}
 	d.Rates = orders.DeliveryRates(pr.State, o)
-	all, err := api.InvoicesRoute.Whole(pr, api.InvoicesRequest{Order: o.ID.String()})
+	all, err := booksapi.InvoicesRoute.Whole(pr, booksapi.InvoicesRequest{Order: o.ID.String()})
 	d.Invoices = all.Invoices
 	if err == nil && d.Summary.MayEnter {
 		err = d.fill(pr, r)
@@ -112,7 +113,7 @@ func showOrderInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 }
 
 func showInvoiceCorrection(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	in, err := api.InvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	in, err := booksapi.InvoiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return out, err
 	}
@@ -132,7 +133,7 @@ func showInvoiceCorrection(pr *api.Presenter, r *kit.Request) (out kit.Page, err
 // fill adds the choices of the form, or its review.
 func (f *invoiceForm) fill(pr *api.Presenter, r *kit.Request) error {
 	if r.Reviewing {
-		review, err := api.InvoicePreviewRoute.Answer(pr, typedInvoice(r))
+		review, err := booksapi.InvoicePreviewRoute.Answer(pr, typedInvoice(r))
 		f.Review, f.Posted = &review, r.InputFields()
 		return err
 	}
@@ -144,7 +145,7 @@ func (f *invoiceForm) fill(pr *api.Presenter, r *kit.Request) error {
 	f.Photos, f.HasTax = shared.PhotosForForm(pr, r, f.Before.Photos), pr.State.Invoices.Tax().From != 0
 	others := 0
 	for o := range pr.State.Orders.Latest() {
-		covered := slices.ContainsFunc(f.Before.Orders, func(p api.InvoicePart) bool { return p.Order == o.ID })
+		covered := slices.ContainsFunc(f.Before.Orders, func(p booksapi.InvoicePart) bool { return p.Order == o.ID })
 		fits := o.Supplier == f.Before.Supplier.ID && o.Unit == f.Before.Unit && invoice.CheckOrder(o) == nil
 		if covered {
 			f.offer(pr, o, true)
@@ -161,8 +162,8 @@ func (f *invoiceForm) fillParty(pr *api.Presenter, r *kit.Request) error {
 	if err := checkInvoiceAuthor(pr, f.Before.Issued); err != nil {
 		return err
 	}
-	funds, err := api.FundsRoute.Answer(pr, api.Nothing{})
-	f.Parties, f.Funds, f.Categories = ownersOfKind(pr, ledger.OwnerSupplier), funds.Funds, pr.Categories()
+	funds, err := booksapi.FundsRoute.Answer(pr, api.Nothing{})
+	f.Parties, f.Funds, f.Categories = ownersOfKind(pr, ledger.OwnerSupplier), funds.Funds, booksapi.Categories(pr)
 	f.HasTax, f.MayBuy = len(taxRateOptions(r.Translator, f.Categories)) > 0, pr.State.People.MayBuy(pr.Me)
 	for _, id := range r.PostForm[offeredField] {
 		if o, err := orders.FindOrder(pr.State, id); err == nil && len(f.Orders) < invoice.MaxOrders {

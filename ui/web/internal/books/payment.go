@@ -5,6 +5,9 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -12,19 +15,21 @@ import (
 // paymentPage shows one payment or payment request.
 type paymentPage struct {
 	api.Payment
-	Subject    *paymentSubject      // the listing or proposal that it is for, or nil
-	CanAnswer  bool                 // whether it awaits the user's answer
-	ToTreasury bool                 // whether it pays the treasury, which forms name instead of giving its ID
-	CanCancel  bool                 // whether the user made it and it is still unanswered
-	CanRefund  bool                 // whether the user received it and has not refunded all of it
-	AskRefund  bool                 // whether it is a slip to the co-op that someone else can refund
-	Preview    *api.PreviewResponse // the effect of paying it, if it is a request that the user can pay; otherwise nil
-	Reversed   *api.Listing         // the subject's listing if paying the request would go the unusual way, or nil
-	Echo       *shared.HoursEcho    // how the amount of a posted refund was read, or nil
-	Record     *record.ID           // the signed record that made it, or nil if the rules derived it
-	Corrector  *api.Who             // another account that the user can use, and that can cancel or refund it, or nil
-	Talk       shared.TradeTalk
-	Tellers    api.TellersResponse
+	Subject    *paymentSubject // the listing or proposal that it is for, or nil
+	CanAnswer  bool            // whether it awaits the user's answer
+	ToTreasury bool            // whether it pays the treasury, which forms name instead of giving its ID
+	CanCancel  bool            // whether the user made it and it is still unanswered
+	CanRefund  bool            // whether the user received it and has not refunded all of it
+	AskRefund  bool            // whether it is a slip to the co-op that someone else can refund
+	// the effect of paying it, if it is a request that the user can pay; otherwise nil
+	Preview  *booksapi.PreviewResponse
+	Reversed *marketapi.Listing // the subject's listing if paying the request would go the unusual way, or nil
+	Echo     *shared.HoursEcho  // how the amount of a posted refund was read, or nil
+	Record   *record.ID         // the signed record that made it, or nil if the rules derived it
+	// another account that the user can use, and that can cancel or refund it, or nil
+	Corrector *api.Who
+	Talk      shared.TradeTalk
+	Tellers   computerapi.TellersResponse
 }
 
 var paymentActions = kit.Actions{
@@ -34,8 +39,8 @@ var paymentActions = kit.Actions{
 func showPayment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d paymentPage
 	q := api.IDRequest{ID: r.PathValue("id")}
-	if d.Payment, err = api.PaymentRoute.Answer(pr, q); err != nil {
-		if rejected, recordErr := api.RecordRoute.Answer(pr, q); recordErr == nil && rejected.Problem != nil {
+	if d.Payment, err = booksapi.PaymentRoute.Answer(pr, q); err != nil {
+		if rejected, recordErr := computerapi.RecordRoute.Answer(pr, q); recordErr == nil && rejected.Problem != nil {
 			return kit.Page{Template: "payment-void", Title: "Payment failed", Data: rejected}, nil
 		}
 		return out, err
@@ -68,8 +73,9 @@ func showPayment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d.Echo = shared.EchoHours(pr, r.Typed("amount"), d.Unit)
 	if d.CanAnswer && d.Asked {
 		d.Reversed = d.Subject.reversedBy(d.From.ID, d.To.ID)
-		d.Preview, err = previewPayment(pr, api.PreviewRequest{Who: d.To.ID.String(), Amount: d.Amount, Unit: d.Unit,
-			Day: d.Day})
+		d.Preview, err = previewPayment(pr,
+			booksapi.PreviewRequest{Who: d.To.ID.String(), Amount: d.Amount, Unit: d.Unit,
+				Day: d.Day})
 		if err != nil {
 			return out, err
 		}
@@ -78,7 +84,7 @@ func showPayment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if err != nil {
 		return out, err
 	}
-	d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{})
+	d.Tellers, err = computerapi.TellersRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "payment", Title: "Payment", Data: d, Related: listings, Live: "head payment"}, err
 }
 

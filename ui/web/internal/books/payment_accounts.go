@@ -9,6 +9,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/words"
 )
 
@@ -18,18 +19,18 @@ func findAccount(pr *api.Presenter, typed string) (api.Who, error) {
 	if typed == "" {
 		return api.Who{}, reason.New("member/none", typed)
 	}
-	if treasury, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: member.Treasury}); err == nil {
+	if treasury, err := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: member.Treasury}); err == nil {
 		if who := treasury.Balances[0].Who; who.Name == typed {
 			return who, nil
 		}
 	}
-	found, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: typed})
+	found, err := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: typed})
 	if err == nil {
 		return found.Balances[0].Who, nil
 	}
 	if _, id, marked := strings.Cut(strings.TrimSuffix(typed, ")"), " ("); marked {
 		id, _, _ = strings.Cut(id, ",")
-		found, idErr := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: id})
+		found, idErr := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: id})
 		if id != "" && idErr == nil && found.Balances[0].Who.Name == typed {
 			return found.Balances[0].Who, nil
 		}

@@ -6,13 +6,13 @@ import (
 	"math"
 	"strings"
 
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 // balanceBar draws an account's balance, with one amount marked above it. The scale starts at the credit limit and has
 // no fixed upper end.
-func balanceBar(v kit.Translator, a api.Balance, marked string) template.HTML {
+func balanceBar(v kit.Translator, a booksapi.Balance, marked string) template.HTML {
 	const top, labelY = 22, 70 // the label has its own line, because on a phone it is as wide as the bar
 	limit := kit.ToFloat(a.Limit)
 	now := kit.ToFloat(a.Balance)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -44,8 +45,8 @@ type balanceTick struct {
 // no recent transactions.
 func newBalanceChart(pr *api.Presenter, unit string) (*balanceChart, error) {
 	from := pr.Now.Local().AddDate(0, -balanceChartMonths, 0)
-	s, err := api.StatementRoute.Answer(pr,
-		api.StatementRequest{Unit: unit, From: from.Format(time.DateOnly), Daily: true})
+	s, err := booksapi.StatementRoute.Answer(pr,
+		booksapi.StatementRequest{Unit: unit, From: from.Format(time.DateOnly), Daily: true})
 	if err != nil || len(s.Movements) == 0 {
 		return nil, err
 	}
@@ -111,7 +112,7 @@ const (
 )
 
 // balanceDotPlot draws a dot plot of the accounts in one currency, with zero in the middle.
-func balanceDotPlot(v kit.Translator, all []api.Balance, me, treasury api.Who) template.HTML {
+func balanceDotPlot(v kit.Translator, all []booksapi.Balance, me, treasury api.Who) template.HTML {
 	extent := 1.
 	for _, b := range all {
 		extent = max(extent, math.Abs(kit.ToFloat(b.Balance)))
@@ -147,7 +148,7 @@ func balanceDotPlot(v kit.Translator, all []api.Balance, me, treasury api.Who) t
 }
 
 // budgetMeter draws a progress bar of how much of a budget item has been paid.
-func budgetMeter(v kit.Translator, item api.Budget) template.HTML {
+func budgetMeter(v kit.Translator, item booksapi.Budget) template.HTML {
 	paid := int(100 * kit.ToFloat(item.Paid) / max(kit.ToFloat(item.Total), 1e-9))
 	return template.HTML(fmt.Sprintf(`<svg class="meter" role="img"><title>%s</title>`+
 		`<rect class="track" x=".5" y=".5" width="99%%" height="7"/><rect class="val" width="%d%%" height="8"/></svg>`,

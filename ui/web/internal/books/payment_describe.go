@@ -4,12 +4,12 @@ import (
 	"html/template"
 	"strings"
 
-	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 // describePending says that an operation is pending, and which tellers on other computers have to confirm it.
-func describePending(v kit.Translator, all api.TellersResponse) template.HTML {
+func describePending(v kit.Translator, all computerapi.TellersResponse) template.HTML {
 	var others []string
 	needed := all.Needs
 	for _, t := range all.Tellers {

@@ -7,11 +7,12 @@ import (
 	"strings"
 
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 // Spendable formats the available amount of an account, and says how much of it is credit.
-func (f booksHelpers) Spendable(b api.Balance) template.HTML {
+func (f booksHelpers) Spendable(b booksapi.Balance) template.HTML {
 	available := f.FormatAmount(b.Available, b.Unit)
 	own := subtract(b.Balance, b.Reserved)
 	credit := subtract(b.Available, own)
@@ -34,30 +35,30 @@ func subtract(a, b string) string {
 }
 
 // isGuestWithoutCredit reports whether an account belongs to a guest to whom the members have given no credit.
-func isGuestWithoutCredit(b api.Balance) bool {
+func isGuestWithoutCredit(b booksapi.Balance) bool {
 	return b.Standing == "associate" && !kit.IsNonzero(b.Limit)
 }
 
 // LacksCredit reports whether the user is a guest without credit in a currency or, if unit is empty, in any.
 func (f booksHelpers) LacksCredit(unit string) bool {
-	return slices.ContainsFunc(f.Status.Balances, func(b api.Balance) bool {
+	return slices.ContainsFunc(f.Status.Balances, func(b booksapi.Balance) bool {
 		return (unit == "" || unit == b.Unit) && isGuestWithoutCredit(b)
 	})
 }
 
 // shortPayer is the account of someone who has less available than a request asks of them.
 type shortPayer struct {
-	api.Balance
+	booksapi.Balance
 	IsGuest bool // whether they are a guest without credit
 }
 
 // findShortPayer returns the payer's account if it cannot cover a previewed request now, and nil otherwise
 // or if the user may not see it.
-func findShortPayer(pr *api.Presenter, request *api.PreviewResponse) (*shortPayer, error) {
+func findShortPayer(pr *api.Presenter, request *booksapi.PreviewResponse) (*shortPayer, error) {
 	if !pr.SeesBalance(request.Who.ID) {
 		return nil, nil
 	}
-	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: request.Who.ID.String()})
+	accounts, err := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: request.Who.ID.String()})
 	for _, b := range accounts.Balances {
 		if b.Unit == request.Unit && kit.IsNegative(subtract(b.Available, request.Amount)) {
 			return &shortPayer{b, isGuestWithoutCredit(b)}, nil

@@ -9,6 +9,8 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -18,17 +20,18 @@ const paymentsPerPage = 25
 
 // moneyPage shows the user's account in one currency.
 type moneyPage struct {
-	api.StatementResponse                   // one page of transactions, newest first
-	Account               api.Balance       // the account in the statement's currency
-	Unaccepted            shared.Unaccepted // the payments that its balance leaves out
-	ToAnswer              []api.Payment     // payments and requests that await the user's answer, in all currencies
-	Unanswered            []api.Payment     // payments and requests of the user that await someone else's answer
-	Chart                 *balanceChart     // nil without recent transactions, on later pages and in a search
-	Rules                 []api.Rule        // the user's auto-accept rules
-	Tellers               api.TellersResponse
-	People                []string // the names that the search form suggests
-	Filter                paymentFilter
-	OlderURL              string // the next page, or empty on the last one
+	booksapi.StatementResponse                   // one page of transactions, newest first
+	Account                    booksapi.Balance  // the account in the statement's currency
+	Unaccepted                 shared.Unaccepted // the payments that its balance leaves out
+	// payments and requests that await the user's answer, in all currencies
+	ToAnswer   []api.Payment
+	Unanswered []api.Payment   // payments and requests of the user that await someone else's answer
+	Chart      *balanceChart   // nil without recent transactions, on later pages and in a search
+	Rules      []booksapi.Rule // the user's auto-accept rules
+	Tellers    computerapi.TellersResponse
+	People     []string // the names that the search form suggests
+	Filter     paymentFilter
+	OlderURL   string // the next page, or empty on the last one
 
 	sideAmounts map[string][]api.Amount // see [sideAmounts]
 	duesMonths  int64                   // the length of the period for which dues are charged
@@ -57,7 +60,7 @@ var moneyActions = kit.Actions{
 func showMoney(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	q := r.URL.Query()
 	d := moneyPage{Filter: paymentFilter{strings.TrimSpace(q.Get("with")), q.Get("from"), q.Get("to")}}
-	query := api.StatementRequest{Unit: r.PathValue("unit"), From: d.Filter.From, To: d.Filter.To, Latest: true,
+	query := booksapi.StatementRequest{Unit: r.PathValue("unit"), From: d.Filter.From, To: d.Filter.To, Latest: true,
 		Limit: paymentsPerPage}
 	query.After, _ = strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
 	if err = d.loadOverview(pr, query.Unit); err != nil {
@@ -73,7 +76,7 @@ func showMoney(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		}
 		d.Filter.With, query.With = with.Name, with.ID.String()
 	}
-	if d.StatementResponse, err = api.StatementRoute.Answer(pr, query); err != nil {
+	if d.StatementResponse, err = booksapi.StatementRoute.Answer(pr, query); err != nil {
 		return out, err
 	}
 	if d.Next != 0 {
@@ -98,7 +101,7 @@ func showMoney(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 // latest transaction, which is the one that the user most likely wants to see.
 func (d *moneyPage) loadOverview(pr *api.Presenter, unit string) error {
 	me := pr.Me.ID.String()
-	mine, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: me})
+	mine, err := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: me})
 	if err != nil {
 		return err
 	}
@@ -108,7 +111,7 @@ func (d *moneyPage) loadOverview(pr *api.Presenter, unit string) error {
 		}
 	}
 	all := api.Page{Limit: api.PageMost}
-	pending, err := api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: me, Status: "pending", Page: all})
+	pending, err := booksapi.PaymentsRoute.Answer(pr, booksapi.PaymentsRequest{Who: me, Status: "pending", Page: all})
 	if err != nil {
 		return err
 	}
@@ -119,12 +122,12 @@ func (d *moneyPage) loadOverview(pr *api.Presenter, unit string) error {
 			d.Unanswered = append(d.Unanswered, p)
 		}
 	}
-	rules, err := api.RulesRoute.Answer(pr, api.Nothing{})
+	rules, err := booksapi.RulesRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return err
 	}
 	d.Rules = rules.Rules
-	if d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
+	if d.Tellers, err = computerapi.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return err
 	}
 	d.People, err = payeeNames(pr)
@@ -132,13 +135,13 @@ func (d *moneyPage) loadOverview(pr *api.Presenter, unit string) error {
 }
 
 // movedLater reports whether a has a more recent transaction than b.
-func movedLater(a, b api.Balance) bool {
+func movedLater(a, b booksapi.Balance) bool {
 	return a.Moved != nil && (b.Moved == nil || a.Moved.After(*b.Moved))
 }
 
 // unpaidPage lists the user's payments and requests that were declined or cancelled.
 type unpaidPage struct {
-	api.PaymentsResponse
+	booksapi.PaymentsResponse
 	Cancelled bool   // whether it lists the cancelled ones instead of the declined ones
 	OlderURL  string // the next page, or empty on the last one
 }
@@ -148,8 +151,9 @@ func showUnpaid(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if d.Cancelled {
 		status = "cancelled"
 	}
-	d.PaymentsResponse, err = api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: pr.Me.ID.String(), Status: status,
-		Page: api.Page{After: r.Query("after"), Limit: paymentsPerPage}})
+	d.PaymentsResponse, err = booksapi.PaymentsRoute.Answer(pr,
+		booksapi.PaymentsRequest{Who: pr.Me.ID.String(), Status: status,
+			Page: api.Page{After: r.Query("after"), Limit: paymentsPerPage}})
 	if d.Next != "" {
 		d.OlderURL = "/money/unpaid?which=" + status + "&after=" + d.Next
 	}

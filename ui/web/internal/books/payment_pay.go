@@ -16,6 +16,9 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -27,18 +30,18 @@ const (
 
 // payPage is the form for a payment or a payment request, and the review that follows it.
 type payPage struct {
-	IsRequest bool             // whether the user requests money instead of sending it
-	To        string           // the other party's name: the recipient of a payment, or the payer of a request
-	Amount    string           // as typed
-	Unit      string           // the currency's code
-	For       string           // the ID of Subject
-	Note      string           // as typed
-	Talk      shared.TradeTalk // whether Note is private
-	Day       string           // as typed; empty for today
-	Subject   *paymentSubject  // the listing or proposal that it is for, or nil
-	Reversed  *api.Listing     // the subject's listing if the money would go the unusual way, or nil
-	Requests  []api.Payment    // the open requests for the subject's listing that the user could pay instead
-	Gift      bool             // whether it pays for nothing
+	IsRequest bool               // whether the user requests money instead of sending it
+	To        string             // the other party's name: the recipient of a payment, or the payer of a request
+	Amount    string             // as typed
+	Unit      string             // the currency's code
+	For       string             // the ID of Subject
+	Note      string             // as typed
+	Talk      shared.TradeTalk   // whether Note is private
+	Day       string             // as typed; empty for today
+	Subject   *paymentSubject    // the listing or proposal that it is for, or nil
+	Reversed  *marketapi.Listing // the subject's listing if the money would go the unusual way, or nil
+	Requests  []api.Payment      // the open requests for the subject's listing that the user could pay instead
+	Gift      bool               // whether it pays for nothing
 
 	// The form only.
 	OffersGift   bool             // whether reports tell gifts from exchanges
@@ -50,9 +53,9 @@ type payPage struct {
 	ForeignPrice bool             // whether Price is in a currency that the co-op does not use
 
 	// The review only.
-	Preview *api.PreviewResponse
+	Preview *booksapi.PreviewResponse
 	Echo    *shared.HoursEcho // nil unless the currency counts hours
-	Tellers api.TellersResponse
+	Tellers computerapi.TellersResponse
 	Short   *shortPayer // the payer of a request who cannot cover it now, or nil
 }
 
@@ -173,10 +176,12 @@ func (d *payPage) loadChoices(pr *api.Presenter) (err error) {
 	if d.Subject != nil {
 		d.Subjects = append(d.Subjects, *d.Subject)
 	}
-	for _, q := range []api.ListingsRequest{{Kind: "need", Mine: !d.IsRequest}, {Kind: "offer", Mine: d.IsRequest}} {
-		q.Sort = api.SortNewest
+	for _, q := range []marketapi.ListingsRequest{
+		{Kind: "need", Mine: !d.IsRequest}, {Kind: "offer", Mine: d.IsRequest},
+	} {
+		q.Sort = marketapi.SortNewest
 		q.Limit = maxPayFormListings
-		found, err := api.ListingsRoute.Answer(pr, q)
+		found, err := marketapi.ListingsRoute.Answer(pr, q)
 		if err != nil {
 			return err
 		}
@@ -191,11 +196,11 @@ func (d *payPage) loadChoices(pr *api.Presenter) (err error) {
 
 // loadRecent fills in Recent from the transactions in the form's currency.
 func (d *payPage) loadRecent(pr *api.Presenter) error {
-	q := api.StatementRequest{Latest: true}
+	q := booksapi.StatementRequest{Latest: true}
 	if _, known := pr.State.People.Unit(d.Unit); known {
 		q.Unit = d.Unit
 	}
-	s, err := api.StatementRoute.Answer(pr, q)
+	s, err := booksapi.StatementRoute.Answer(pr, q)
 	for _, m := range s.Movements {
 		if kit.IsNegative(m.Change) != d.IsRequest && len(d.Recent) < maxRecentPayees &&
 			!slices.Contains(d.Recent, m.Other) {
@@ -207,7 +212,7 @@ func (d *payPage) loadRecent(pr *api.Presenter) error {
 
 // loadReview fills in what the payment or request would do.
 func (d *payPage) loadReview(pr *api.Presenter, other api.Who) (err error) {
-	q := api.PreviewRequest{Who: other.ID.String(), Amount: strings.TrimSpace(d.Amount), Unit: d.Unit,
+	q := booksapi.PreviewRequest{Who: other.ID.String(), Amount: strings.TrimSpace(d.Amount), Unit: d.Unit,
 		Asked: d.IsRequest,
 		Day:   d.Day}
 	if d.Preview, err = previewPayment(pr, q); err != nil {
@@ -219,13 +224,13 @@ func (d *payPage) loadReview(pr *api.Presenter, other api.Who) (err error) {
 		}
 	}
 	d.Echo = shared.EchoHours(pr, d.Amount, d.Unit)
-	d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{})
+	d.Tellers, err = computerapi.TellersRoute.Answer(pr, api.Nothing{})
 	return err
 }
 
 // previewPayment returns a preview whose account Then also counts the user's pending payments.
-func previewPayment(pr *api.Presenter, q api.PreviewRequest) (*api.PreviewResponse, error) {
-	p, err := api.PreviewRoute.Answer(pr, q)
+func previewPayment(pr *api.Presenter, q booksapi.PreviewRequest) (*booksapi.PreviewResponse, error) {
+	p, err := booksapi.PreviewRoute.Answer(pr, q)
 	p.Then.Balance = p.Projected
 	return &p, err
 }

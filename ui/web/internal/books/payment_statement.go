@@ -8,6 +8,8 @@ import (
 
 	"coop/internal/parse"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -19,7 +21,7 @@ const statementRowsPerPage = 120
 func showStatement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	q := r.URL.Query()
 	var d shared.StatementPage
-	query := api.StatementRequest{
+	query := booksapi.StatementRequest{
 		Who: q.Get("who"), Unit: q.Get("unit"), From: q.Get("from"), To: q.Get("to"), ByDay: true,
 	}
 	if err = d.ApplyDefaults(pr, &query); err != nil {
@@ -28,7 +30,7 @@ func showStatement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 	if q.Get("save") == "" && q.Get("all") == "" {
 		query.After, _ = strconv.Atoi(q.Get("after")) // an invalid cursor shows the first page
 		query.Limit = statementRowsPerPage
-		d.StatementResponse, err = api.StatementRoute.Answer(pr, query)
+		d.StatementResponse, err = booksapi.StatementRoute.Answer(pr, query)
 	} else {
 		d.StatementResponse, err = shared.WholeStatement(pr, query)
 	}
@@ -68,7 +70,7 @@ func showStatement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 func addPrivateNotes(pr *api.Presenter, rows []api.Movement) {
 	for i := range rows {
 		notes := []string{rows[i].Note}
-		for _, m := range pr.PrivateNotes(rows[i].ID) {
+		for _, m := range peopleapi.PrivateNotes(pr, rows[i].ID) {
 			if m.Unreadable != nil {
 				m.Text = m.Unreadable.Text
 			}

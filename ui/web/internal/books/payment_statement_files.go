@@ -9,13 +9,13 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/node/format/sheet"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 // statementCSV writes a statement for the spreadsheets of the user's language, which expect semicolons between fields
 // where the decimal separator is a comma.
-func statementCSV(v kit.Translator, s api.StatementResponse) []byte {
+func statementCSV(v kit.Translator, s booksapi.StatementResponse) []byte {
 	var out bytes.Buffer
 	_ = sheet.WriteCSV(&out, s.Rows(), v.WritesDecimalComma()) // a buffer cannot fail
 	return out.Bytes()
@@ -23,7 +23,7 @@ func statementCSV(v kit.Translator, s api.StatementResponse) []byte {
 
 // statementJournal writes a statement as an hledger journal that opens on the day from. Its account names match those
 // of the documented import rules for the ledger. Unconfirmed transactions are marked as pending.
-func statementJournal(s api.StatementResponse, from time.Time) []byte {
+func statementJournal(s booksapi.StatementResponse, from time.Time) []byte {
 	var out bytes.Buffer
 	entry := func(at time.Time, mark, id, description, other, change string, refunds *record.ID) {
 		day := at.Local().Format(time.DateOnly)

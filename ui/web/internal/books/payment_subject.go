@@ -5,13 +5,15 @@ import (
 
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/shared"
 )
 
 // paymentSubject is the listing or proposal that a payment is for.
 type paymentSubject struct {
 	ID, Path, Title string
-	Listing         *api.Listing // nil for a proposal
+	Listing         *marketapi.Listing // nil for a proposal
 }
 
 // findPaymentSubject looks up a listing or a proposal. It returns nil for an empty id.
@@ -19,11 +21,11 @@ func findPaymentSubject(pr *api.Presenter, id string) (*paymentSubject, error) {
 	if id == "" {
 		return nil, nil
 	}
-	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: id})
+	l, err := marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: id})
 	if err == nil {
 		return &paymentSubject{l.ID.String(), "/offers/" + l.ID.String(), l.Title, &l}, nil
 	}
-	p, proposalErr := api.ProposalRoute.Answer(pr, api.IDRequest{ID: id})
+	p, proposalErr := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: id})
 	if proposalErr != nil {
 		return nil, err
 	}
@@ -32,7 +34,7 @@ func findPaymentSubject(pr *api.Presenter, id string) (*paymentSubject, error) {
 
 // reversedBy returns the subject's listing if a payment from payer to payee would go against its normal direction, and
 // nil otherwise. The subject may be nil.
-func (s *paymentSubject) reversedBy(payer, payee record.ID) *api.Listing {
+func (s *paymentSubject) reversedBy(payer, payee record.ID) *marketapi.Listing {
 	if s == nil || s.Listing == nil {
 		return nil
 	}

@@ -10,6 +10,9 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -19,19 +22,19 @@ const maxTreasuryRows = 10
 
 // treasuryPage shows the co-op's own account, its approved expenses, and everyone's balance in one currency.
 type treasuryPage struct {
-	api.StatementResponse               // the treasury's latest transactions
-	Account               api.Balance   // the treasury in the statement's currency
-	OtherAccounts         []api.Balance // the treasury in the other currencies
-	ToPay                 []api.Budget  // budget items with something left to pay, in all currencies
-	Completed             []api.Budget  // budget items that are paid in full or were ended
-	All                   []api.Balance // every account in the statement's currency, highest balance first
-	Total                 api.Total
-	Tellers               api.TellersResponse
-	Treasurers            []api.Who
-	IsTreasurer           bool // whether the user is one of them
+	booksapi.StatementResponse                    // the treasury's latest transactions
+	Account                    booksapi.Balance   // the treasury in the statement's currency
+	OtherAccounts              []booksapi.Balance // the treasury in the other currencies
+	ToPay                      []booksapi.Budget  // budget items with something left to pay, in all currencies
+	Completed                  []booksapi.Budget  // budget items that are paid in full or were ended
+	All                        []booksapi.Balance // every account in the statement's currency, highest balance first
+	Total                      booksapi.Total
+	Tellers                    computerapi.TellersResponse
+	Treasurers                 []api.Who
+	IsTreasurer                bool // whether the user is one of them
 
-	Fund   api.Fund           // the treasury as claims see it
-	Claims []api.ExpenseClaim // those that are open
+	Fund   booksapi.Fund           // the treasury as claims see it
+	Claims []booksapi.ExpenseClaim // those that are open
 }
 
 func showTreasury(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -39,21 +42,21 @@ func showTreasury(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		if err := kit.CheckShowsEveryone(pr); err != nil {
 			return out, err
 		}
-		books, err := api.EvidenceRoute.Answer(pr, api.EvidenceRequest{Ledger: save == "books"})
+		books, err := allapi.EvidenceRoute.Answer(pr, allapi.EvidenceRequest{Ledger: save == "books"})
 		return kit.Page{Download: &kit.Download{Name: "coop.books", Body: books.Evidence}}, err
 	}
 	d := treasuryPage{IsTreasurer: pr.Me.Holds(member.Treasurer)}
-	d.StatementResponse, err = api.StatementRoute.Answer(pr,
-		api.StatementRequest{Who: member.Treasury, Unit: r.Query("unit"),
+	d.StatementResponse, err = booksapi.StatementRoute.Answer(pr,
+		booksapi.StatementRequest{Who: member.Treasury, Unit: r.Query("unit"),
 			Latest: true, Limit: maxTreasuryRows})
 	if err != nil {
 		return out, err
 	}
-	accounts, err := api.AccountsRoute.Whole(pr, api.AccountRequest{})
+	accounts, err := booksapi.AccountsRoute.Whole(pr, booksapi.AccountRequest{})
 	if err != nil {
 		return out, err
 	}
-	items, err := api.BudgetsRoute.Whole(pr, api.BudgetsRequest{})
+	items, err := booksapi.BudgetsRoute.Whole(pr, booksapi.BudgetsRequest{})
 	if err != nil {
 		return out, err
 	}
@@ -61,7 +64,7 @@ func showTreasury(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if d.Fund, d.Claims, err = loadFund(pr, d.Who.ID.String()); err != nil {
 		return out, err
 	}
-	if d.Tellers, err = api.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
+	if d.Tellers, err = computerapi.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
 	listings, err := shared.FindPaymentListings(pr, d.Movements)
@@ -74,7 +77,7 @@ func showTreasury(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // arrange distributes the accounts and budget items among the page's sections.
-func (d *treasuryPage) arrange(all api.AccountsResponse, items []api.Budget) {
+func (d *treasuryPage) arrange(all booksapi.AccountsResponse, items []booksapi.Budget) {
 	for _, b := range all.Balances {
 		if b.Unit == d.Unit {
 			d.All = append(d.All, b)
@@ -87,7 +90,7 @@ func (d *treasuryPage) arrange(all api.AccountsResponse, items []api.Budget) {
 			d.OtherAccounts = append(d.OtherAccounts, b)
 		}
 	}
-	slices.SortStableFunc(d.All, func(a, b api.Balance) int {
+	slices.SortStableFunc(d.All, func(a, b booksapi.Balance) int {
 		return cmp.Compare(kit.ToFloat(b.Balance), kit.ToFloat(a.Balance))
 	})
 	for _, t := range all.Totals {
@@ -127,8 +130,8 @@ func listTreasurers(pr *api.Presenter) (all []api.Who, err error) {
 // instalmentPage is the form with which a treasurer pays a budget item. Early and Overdraw are set only while the page
 // shows the matching warning, so that the next submission overrides that check knowingly.
 type instalmentPage struct {
-	api.Budget
-	Treasury    api.Balance       // the treasury in the item's currency
+	booksapi.Budget
+	Treasury    booksapi.Balance  // the treasury in the item's currency
 	IsTreasurer bool              // whether the user may pay
 	Early       bool              // whether to pay although the previous instalment is recent
 	Overdraw    bool              // whether to pay although the treasury would go below zero
@@ -136,16 +139,16 @@ type instalmentPage struct {
 }
 
 func showInstalmentForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: member.Treasury})
+	accounts, err := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: member.Treasury})
 	if err != nil {
 		return out, err
 	}
-	items, err := api.BudgetsRoute.Whole(pr, api.BudgetsRequest{})
+	items, err := booksapi.BudgetsRoute.Whole(pr, booksapi.BudgetsRequest{})
 	if err != nil {
 		return out, err
 	}
 	line := cmp.Or(r.FormValue("line"), "0")
-	at := slices.IndexFunc(items.Budgets, func(b api.Budget) bool {
+	at := slices.IndexFunc(items.Budgets, func(b booksapi.Budget) bool {
 		return b.Proposal.String() == r.FormValue("of") && fmt.Sprint(b.Line) == line
 	})
 	if at < 0 {

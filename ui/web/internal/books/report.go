@@ -9,6 +9,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -19,18 +20,18 @@ const maxDebtRows = 20
 
 // financialReportPage shows a report, with the choices for another one.
 type financialReportPage struct {
-	api.ReportResponse
-	Query   api.ReportRequest
+	booksapi.ReportResponse
+	Query   booksapi.ReportRequest
 	URL     string // of this report
 	Title   string
 	Units   []string
-	Periods []api.Period
+	Periods []booksapi.Period
 	Views   reportViews
 }
 
 func showFinancialReport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	asked := r.URL.Query()
-	q := api.ReportRequest{Unit: cmp.Or(asked.Get("unit"), pr.FirstUnitInUse()),
+	q := booksapi.ReportRequest{Unit: cmp.Or(asked.Get("unit"), booksapi.FirstUnitInUse(pr)),
 		From: asked.Get("from"), To: asked.Get("to"), FirstDay: asked.Get("first"), LastDay: asked.Get("last")}
 	if q.To != "" && kit.ToFloat(q.From) > kit.ToFloat(q.To) { // the form cannot prevent this
 		q.From, q.To = q.To, q.From
@@ -41,7 +42,7 @@ func showFinancialReport(pr *api.Presenter, r *kit.Request) (out kit.Page, err e
 		q.FirstDay = pr.State.YearEnv().Of(pr.Today()).FirstDay().String()
 	}
 	if asked.Get("save") != "" {
-		file, err := api.ReportFileRoute.Answer(pr, q)
+		file, err := booksapi.ReportFileRoute.Answer(pr, q)
 		if err := cmp.Or(kit.CheckShowsEveryone(pr), err); err != nil {
 			return out, err
 		}
@@ -51,12 +52,12 @@ func showFinancialReport(pr *api.Presenter, r *kit.Request) (out kit.Page, err e
 		q.Limit = maxDebtRows
 	}
 	d := financialReportPage{Query: q, Units: view.Units(pr.State)}
-	if d.ReportResponse, err = api.ReportRoute.Answer(pr, q); err != nil {
+	if d.ReportResponse, err = booksapi.ReportRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	relabelReport(pr, r.Translator, &d.ReportResponse)
 	d.Views = financialReportViews(pr, d.ReportResponse, isDefault)
-	periods, err := api.PeriodsRoute.Answer(pr, api.Nothing{})
+	periods, err := booksapi.PeriodsRoute.Answer(pr, api.Nothing{})
 	d.Periods, d.Title = periods.Periods, d.ReportResponse.Title(r.Language)
 	d.URL = reportsPath + "?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
 	if d.FirstDay != "" || d.LastDay != "" {
@@ -67,7 +68,7 @@ func showFinancialReport(pr *api.Presenter, r *kit.Request) (out kit.Page, err e
 
 // TradingURL returns the address of the list of who has traded in the report's days.
 func (d financialReportPage) TradingURL() string {
-	first, last := cmp.Or(d.From, &api.Period{From: d.FirstDay}), cmp.Or(d.To, &api.Period{To: d.LastDay})
+	first, last := cmp.Or(d.From, &booksapi.Period{From: d.FirstDay}), cmp.Or(d.To, &booksapi.Period{To: d.LastDay})
 	return tradingPath + daysQuery(d.Unit, first.From, last.To)
 }
 
@@ -76,9 +77,9 @@ func downloadLedger(v *kit.Request) (string, error) {
 	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
 		return "", err
 	}
-	q := api.LedgerFileRequest{Format: v.Typed("format")}
+	q := booksapi.LedgerFileRequest{Format: v.Typed("format")}
 	to := &kit.DownloadWriter{Request: v, Name: q.FileName()}
-	_, err := api.Fetch(v.Context(), v.Backend.Client, api.LedgerFileRoute, q, to)
+	_, err := api.Fetch(v.Context(), v.Backend.Client, booksapi.LedgerFileRoute, q, to)
 	return to.Finish(err)
 }
 

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -17,14 +18,14 @@ const annualPath = "/books/report"
 
 // annualPage shows one of the reports on a financial year, with the choices for another year.
 type annualPage struct {
-	api.ReportScope
+	booksapi.ReportScope
 	Report any
 	Years  []string
 	Units  []string
 	Views  reportViews // only in the annual accounts themselves
 }
 
-func newAnnualPage(pr *api.Presenter, scope api.ReportScope, report any) annualPage {
+func newAnnualPage(pr *api.Presenter, scope booksapi.ReportScope, report any) annualPage {
 	d := annualPage{ReportScope: scope, Report: report, Units: view.Units(pr.State)}
 	for _, y := range pr.State.YearEnv().UpTo(pr.Today()) {
 		d.Years = append(d.Years, y.Name())
@@ -35,12 +36,12 @@ func newAnnualPage(pr *api.Presenter, scope api.ReportScope, report any) annualP
 	return d
 }
 
-func yearReportQuery(v *kit.Request) api.YearReportRequest {
-	return api.YearReportRequest{Year: v.Query("year"), Unit: v.Query("unit")}
+func yearReportQuery(v *kit.Request) booksapi.YearReportRequest {
+	return booksapi.YearReportRequest{Year: v.Query("year"), Unit: v.Query("unit")}
 }
 
 func showAnnualAccounts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	a, err := api.YearReportRoute.Answer(pr, yearReportQuery(r))
+	a, err := booksapi.YearReportRoute.Answer(pr, yearReportQuery(r))
 	relabelAnnual(r.Translator, &a)
 	d := newAnnualPage(pr, a.ReportScope, a)
 	d.Views = newReportViews(pr, annualPath, a.Year.Name, a.Unit)
@@ -48,12 +49,12 @@ func showAnnualAccounts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func showReportEntries(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	q := api.ReportEntriesRequest{YearReportRequest: yearReportQuery(r), Figure: r.Query("figure")}
+	q := booksapi.ReportEntriesRequest{YearReportRequest: yearReportQuery(r), Figure: r.Query("figure")}
 	q.After = r.Query("after")
-	a, err := api.ReportEntriesRoute.Answer(pr, q)
+	a, err := booksapi.ReportEntriesRoute.Answer(pr, q)
 	texts := map[record.ID]*string{}
 	for i, e := range a.Entries {
-		if e.Booked && !slices.ContainsFunc(e.Attached, func(x api.Attached) bool { return x.Text() != "" }) {
+		if e.Booked && !slices.ContainsFunc(e.Attached, func(x booksapi.Attached) bool { return x.Text() != "" }) {
 			texts[e.ID] = &a.Entries[i].Description
 		}
 	}
@@ -63,14 +64,14 @@ func showReportEntries(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func showTaxSales(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	a, err := api.TaxSalesRoute.Answer(pr, yearReportQuery(r))
+	a, err := booksapi.TaxSalesRoute.Answer(pr, yearReportQuery(r))
 	d := newAnnualPage(pr, a.ReportScope, a)
 	return kit.Page{Template: "report-tax", Title: "Sales by tax rate", Data: d, Style: "report"}, err
 }
 
 func showUnusualPayments(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	q := api.UnusualRequest{YearReportRequest: yearReportQuery(r), Page: api.Page{After: r.Query("after")}}
-	a, err := api.UnusualRoute.Answer(pr, q)
+	q := booksapi.UnusualRequest{YearReportRequest: yearReportQuery(r), Page: api.Page{After: r.Query("after")}}
+	a, err := booksapi.UnusualRoute.Answer(pr, q)
 	d := newAnnualPage(pr, a.ReportScope, a)
 	return kit.Page{Template: "report-unusual", Title: "Unusual payments", Data: d, Style: "report"}, err
 }
@@ -90,11 +91,11 @@ func (d annualPage) FigureURL(year, key string) string {
 type annualTable struct {
 	annualPage
 	Caption  template.HTML
-	Sections []api.ReportSection
+	Sections []booksapi.ReportSection
 }
 
 // Table pairs sections with their caption.
-func (d annualPage) Table(caption template.HTML, sections []api.ReportSection) annualTable {
+func (d annualPage) Table(caption template.HTML, sections []booksapi.ReportSection) annualTable {
 	return annualTable{d, caption, sections}
 }
 
@@ -102,10 +103,10 @@ func (d annualPage) Table(caption template.HTML, sections []api.ReportSection) a
 type annualCell struct{ Amount, Unit, URL string }
 
 // Cells returns a figure's amounts in the previous year and in this one.
-func (d annualTable) Cells(f api.ReportFigure) []annualCell {
+func (d annualTable) Cells(f booksapi.ReportFigure) []annualCell {
 	previous := annualCell{Amount: f.Previous, Unit: d.Unit}
 	if kit.IsNonzero(f.Previous) { // otherwise that year's report may not have the line
-		previous.URL = d.FigureURL(d.Report.(api.YearReportResponse).PreviousYear, f.Key)
+		previous.URL = d.FigureURL(d.Report.(booksapi.YearReportResponse).PreviousYear, f.Key)
 	}
 	return []annualCell{previous, {f.Amount, d.Unit, d.FigureURL(d.Year.Name, f.Key)}}
 }
@@ -115,8 +116,8 @@ func downloadAccounts(v *kit.Request) (string, error) {
 	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
 		return "", err
 	}
-	q := api.AccountsFileRequest{Format: v.Typed("format"), Year: v.Typed("year"), Unit: v.Typed("unit")}
+	q := booksapi.AccountsFileRequest{Format: v.Typed("format"), Year: v.Typed("year"), Unit: v.Typed("unit")}
 	to := &kit.DownloadWriter{Request: v, Name: q.FileName()}
-	_, err := api.Fetch(v.Context(), v.Backend.Client, api.AccountsFileRoute, q, to)
+	_, err := api.Fetch(v.Context(), v.Backend.Client, booksapi.AccountsFileRoute, q, to)
 	return to.Finish(err)
 }

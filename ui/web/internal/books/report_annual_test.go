@@ -17,6 +17,8 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -84,10 +86,10 @@ func TestAnnualFiguresLeadToTheirEntries(t *testing.T) {
 	}
 	webtest.WantText(t, ana.Get("/books?unit=euro&from="), "Rent€610.00", "Equipment")
 
-	client := api.Direct(api.New(house.Node, words.English, api.Process{}))
-	q := api.ReportEntriesRequest{YearReportRequest: api.YearReportRequest{Year: "2020"}, Figure: "Current account", Page: api.Page{Limit: 1}}
+	client := api.Direct(allapi.New(house.Node, words.English, api.Process{}))
+	q := booksapi.ReportEntriesRequest{YearReportRequest: booksapi.YearReportRequest{Year: "2020"}, Figure: "Current account", Page: api.Page{Limit: 1}}
 	for i, want := range []string{"-300.00", "-310.00", "-600.00"} {
-		a, err := api.Call(t.Context(), client, api.ReportEntriesRoute, q)
+		a, err := api.Call(t.Context(), client, booksapi.ReportEntriesRoute, q)
 		if err != nil || len(a.Entries) != 1 || a.Entries[0].Amount != want || (a.Next == "") != (i == 2) {
 			t.Fatalf("page %d: %+v, %v", i, a, err)
 		}

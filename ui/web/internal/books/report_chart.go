@@ -6,7 +6,7 @@ import (
 	"math"
 	"strings"
 
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -18,9 +18,9 @@ type chartBar struct {
 }
 
 // Balances draws the closing balances of the balance sheet.
-func (f reportCharts) Balances(r api.ReportResponse) template.HTML {
+func (f reportCharts) Balances(r booksapi.ReportResponse) template.HTML {
 	var bars []chartBar
-	add := func(side api.BalanceSide, class string) {
+	add := func(side booksapi.BalanceSide, class string) {
 		for _, l := range side.Lines {
 			bars = append(bars, chartBar{l.Name, l.Closing, class})
 		}
@@ -32,7 +32,7 @@ func (f reportCharts) Balances(r api.ReportResponse) template.HTML {
 }
 
 // Flows draws the income and spending of all funds by category.
-func (f reportCharts) Flows(r api.ReportResponse) template.HTML {
+func (f reportCharts) Flows(r booksapi.ReportResponse) template.HTML {
 	var bars []chartBar
 	for _, l := range r.Income.Lines {
 		bars = append(bars, chartBar{l.Name, l.Amount, "first"})
@@ -44,7 +44,7 @@ func (f reportCharts) Flows(r api.ReportResponse) template.HTML {
 }
 
 // Turnover draws what people paid in each period.
-func (f reportCharts) Turnover(r api.ReportResponse) template.HTML {
+func (f reportCharts) Turnover(r booksapi.ReportResponse) template.HTML {
 	var bars []chartBar
 	for _, c := range r.History {
 		bars = append(bars, chartBar{f.Language.Say("Period {0}", fmt.Sprint(c.Period)), c.Turnover, "first"})

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/member"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -14,7 +15,7 @@ import (
 // and programs rely on them.
 
 // relabelReport gives the lines of a financial report the labels that pages use.
-func relabelReport(pr *api.Presenter, t kit.Translator, a *api.ReportResponse) {
+func relabelReport(pr *api.Presenter, t kit.Translator, a *booksapi.ReportResponse) {
 	for i, l := range a.Equity.Lines {
 		if isFund(l.Class) {
 			a.Equity.Lines[i].Name = netWorthOf(t, l.Name)
@@ -26,14 +27,16 @@ func relabelReport(pr *api.Presenter, t kit.Translator, a *api.ReportResponse) {
 		return
 	}
 
-	flows := [][]api.FlowLine{a.Income.Lines, a.Spending.Lines}
+	flows := [][]booksapi.FlowLine{a.Income.Lines, a.Spending.Lines}
 	for _, f := range a.Funds {
 		flows = append(flows, f.Income.Lines, f.Spending.Lines)
 	}
 	categories := map[string]category.Code{"dues": category.Dues, "goods": category.Goods}
-	for _, c := range pr.Categories() {
+	for _, c := range booksapi.Categories(pr) {
 		for _, lines := range flows {
-			i := slices.IndexFunc(lines, func(l api.FlowLine) bool { return string(categories[l.Category]) == c.Code })
+			i := slices.IndexFunc(lines, func(l booksapi.FlowLine) bool {
+				return string(categories[l.Category]) == c.Code
+			})
 			if i >= 0 {
 				lines[i].Name = c.Name // as in the annual accounts
 			}
@@ -42,9 +45,9 @@ func relabelReport(pr *api.Presenter, t kit.Translator, a *api.ReportResponse) {
 }
 
 // setApartFromFormer renames the members' line if former members have their own. Elsewhere it includes them.
-func setApartFromFormer(lines []api.BalanceLine, name string) {
+func setApartFromFormer(lines []booksapi.BalanceLine, name string) {
 	find := func(class string) int {
-		return slices.IndexFunc(lines, func(l api.BalanceLine) bool { return l.Class == class })
+		return slices.IndexFunc(lines, func(l booksapi.BalanceLine) bool { return l.Class == class })
 	}
 	if i := find("members"); i >= 0 && find("former-members") >= 0 {
 		lines[i].Name = name
@@ -52,7 +55,7 @@ func setApartFromFormer(lines []api.BalanceLine, name string) {
 }
 
 // relabelAnnual is like [relabelReport] for the annual accounts.
-func relabelAnnual(t kit.Translator, a *api.YearReportResponse) {
+func relabelAnnual(t kit.Translator, a *booksapi.YearReportResponse) {
 	for i, l := range a.Equity.Lines {
 		if parts := strings.Split(l.Key, "/"); len(parts) > 1 && isFund(parts[1]) {
 			a.Equity.Lines[i].Name = netWorthOf(t, l.Name)

@@ -15,6 +15,7 @@ import (
 	"coop/node/service/work"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -23,10 +24,10 @@ const maxOverviewRows = 5
 
 // overviewPage has the co-op's key figures and the officers' next steps.
 type overviewPage struct {
-	api.Overview
+	booksapi.Overview
 	OtherUnits []string
-	Overdue    []api.OverdueInvoice
-	Accounts   []api.BankAccount
+	Overdue    []booksapi.OverdueInvoice
+	Accounts   []booksapi.BankAccount
 	MayImport  bool
 	Quarter    *quarter // the one that is due for the accountant, or nil in a co-op without invoices or tax
 }
@@ -38,10 +39,10 @@ func showOverview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	}
 	unit := r.Query("unit")
 	if unit == "" && !pr.State.Menus.Choice().Uses(menu.Books) { // a time bank may have a cash box too
-		unit = pr.FirstUnitInUse()
+		unit = booksapi.FirstUnitInUse(pr)
 	}
 	var d overviewPage
-	if d.Overview, err = pr.Overview(unit); err != nil {
+	if d.Overview, err = booksapi.PresentOverview(pr, unit); err != nil {
 		return out, err
 	}
 	d.OtherUnits = slices.DeleteFunc(slices.Clone(view.Units(pr.State)), func(u string) bool { return u == d.Unit })
@@ -53,7 +54,7 @@ func showOverview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 func (d *overviewPage) loadBooks(pr *api.Presenter) error {
-	overdue, err := api.OverdueRoute.Answer(pr, api.Nothing{})
+	overdue, err := booksapi.OverdueRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return err
 	}
@@ -62,8 +63,8 @@ func (d *overviewPage) loadBooks(pr *api.Presenter) error {
 	if invoices.Tax().From != 0 || invoices.Invoices.Len() > 0 {
 		d.Quarter = new(quarterOf(pr.Today().Time()).Add(-1))
 	}
-	all, err := api.BankRoute.Answer(pr, api.Nothing{})
-	d.Accounts = slices.DeleteFunc(all.Accounts, func(a api.BankAccount) bool { return a.Unit != d.Unit })
+	all, err := booksapi.BankRoute.Answer(pr, api.Nothing{})
+	d.Accounts = slices.DeleteFunc(all.Accounts, func(a booksapi.BankAccount) bool { return a.Unit != d.Unit })
 	d.MayImport = pr.Me.Holds(member.Treasurer) && len(d.Accounts) > 0
 	return err
 }
@@ -83,7 +84,7 @@ func (d overviewPage) FigureURL(key string) string {
 }
 
 // MonthsAgo returns an earlier month or, for 0, the current one.
-func (d overviewPage) MonthsAgo(n int) api.OverviewMonth { return d.Months[len(d.Months)-1-n] }
+func (d overviewPage) MonthsAgo(n int) booksapi.OverviewMonth { return d.Months[len(d.Months)-1-n] }
 
 // officerTasks are the kinds of task that the overview lists although another tab counts them.
 var officerTasks = []view.TaskKind{

@@ -7,6 +7,7 @@ import (
 
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -18,7 +19,7 @@ const maxTraderRows = 50
 
 // tradingPage shows who has traded in a range of days, and who has not.
 type tradingPage struct {
-	api.TradingResponse
+	booksapi.TradingResponse
 	Units               []string
 	Title               string
 	URL, ReportURL      string
@@ -31,14 +32,15 @@ func daysQuery(unit, first, last string) string {
 }
 
 func showTrading(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	q := api.TradingRequest{
-		Unit: cmp.Or(r.Query("unit"), pr.FirstUnitInUse()), FirstDay: r.Query("first"), LastDay: r.Query("last"),
+	q := booksapi.TradingRequest{
+		Unit: cmp.Or(r.Query("unit"), booksapi.FirstUnitInUse(pr)), FirstDay: r.Query("first"),
+		LastDay: r.Query("last"),
 	}
 	if !r.URL.Query().Has("first") && q.LastDay == "" {
 		q.FirstDay, q.LastDay = shared.StartOfMonth(pr.Now.Local()).AddDate(0, -1, 0).Format(time.DateOnly), r.Today()
 	}
 	d := tradingPage{Units: view.Units(pr.State)}
-	if d.TradingResponse, err = api.TradingRoute.Answer(pr, q); err != nil {
+	if d.TradingResponse, err = booksapi.TradingRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	query := daysQuery(d.Unit, d.FirstDay, d.LastDay)

@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/rules/year"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // reportViews is the heading of the page Reports. Its views are the financial report, the annual accounts and the
@@ -63,7 +64,7 @@ func (d reportViews) daysOf(y year.Year) (first, last string) {
 
 // financialReportViews returns the heading of a financial report. The default report is on the current year, but lets
 // the other views open the year that awaits its audit.
-func financialReportViews(pr *api.Presenter, report api.ReportResponse, isDefault bool) reportViews {
+func financialReportViews(pr *api.Presenter, report booksapi.ReportResponse, isDefault bool) reportViews {
 	d := newReportViews(pr, reportsPath, "", report.Unit)
 	for _, y := range d.Years {
 		if first, last := d.daysOf(y); first != report.FirstDay || last != report.LastDay {

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -29,7 +30,7 @@ type slipsPage struct {
 }
 
 func showSlips(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
-	waiting, err := api.WaitingSlipsRoute.Answer(pr, api.Nothing{})
+	waiting, err := booksapi.WaitingSlipsRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
@@ -46,7 +47,7 @@ func showSlips(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 		if pr.State.Ledger.StatedDay(p) == 0 {
 			continue
 		}
-		slip, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
+		slip, err := booksapi.PaymentRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
 		if reason.Is(err, api.MembersOnly) {
 			continue
 		} else if err != nil {
@@ -85,7 +86,7 @@ func (f slipForm) Row(number int) slipRow { return slipRow{number, f.Today} }
 
 // slipReview shows what a sheet of slips would do.
 type slipReview struct {
-	api.SlipsResponse
+	booksapi.SlipsResponse
 	Fields []kit.Field
 }
 
@@ -98,7 +99,7 @@ func showSlipForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 			return out, err
 		}
 		d := slipReview{Fields: carriedFields(r.PostForm)}
-		d.SlipsResponse, err = api.SlipsPreviewRoute.Answer(pr, cmd)
+		d.SlipsResponse, err = booksapi.SlipsPreviewRoute.Answer(pr, cmd)
 		return kit.Page{Template: "slip-review", Title: "Review slips", Style: "slips", Data: d}, err
 	case r.URL.Path == importSlipsPath:
 		return kit.Page{Template: "slip-import", Title: "Upload slips", Style: "slips", Data: form}, nil
@@ -148,7 +149,7 @@ func slipsCommand(v *kit.Request) (cmd payments.EnterSlips, err error) {
 	}
 	return cmd, v.ReadView(func(pr *api.Presenter) (err error) {
 		if pr.Discretion() != "" { // the command itself sees every trade
-			_, err = api.SlipsPreviewRoute.Answer(pr, cmd)
+			_, err = booksapi.SlipsPreviewRoute.Answer(pr, cmd)
 		}
 		return err
 	})

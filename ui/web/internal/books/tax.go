@@ -17,6 +17,7 @@ import (
 	"coop/node/service/orders"
 	"coop/node/service/tax"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -28,7 +29,7 @@ func newRateOption(v kit.Translator, percent string) rateOption {
 }
 
 // taxRateOptions returns the rates that a chart has categories for, and then 0. It is empty in a co-op without tax.
-func taxRateOptions(v kit.Translator, chart []api.Category) (all []rateOption) {
+func taxRateOptions(v kit.Translator, chart []booksapi.Category) (all []rateOption) {
 	for _, c := range chart {
 		if rate, _ := category.Code(c.Code).TaxRate(); rate > 0 {
 			all = append(all, newRateOption(v, category.Percent(rate)))
@@ -41,7 +42,7 @@ func taxRateOptions(v kit.Translator, chart []api.Category) (all []rateOption) {
 }
 
 // TaxField returns the select for the tax that an entry includes, or nil in a co-op without tax.
-func (f booksHelpers) TaxField(chart []api.Category, name string) *kit.FormInput {
+func (f booksHelpers) TaxField(chart []booksapi.Category, name string) *kit.FormInput {
 	rates := taxRateOptions(f.Translator, chart)
 	if len(rates) == 0 {
 		return nil
@@ -60,7 +61,7 @@ func (f booksHelpers) TaxName(name string) template.HTML {
 }
 
 // TypedTaxes returns the tax of an invoice as its form shows it.
-func (f booksHelpers) TypedTaxes(taxes []api.TaxedAmount) string {
+func (f booksHelpers) TypedTaxes(taxes []booksapi.TaxedAmount) string {
 	if len(taxes) == 1 && !kit.IsNonzero(taxes[0].Rate) {
 		return "0%"
 	}
@@ -74,7 +75,7 @@ func (f booksHelpers) TypedTaxes(taxes []api.TaxedAmount) string {
 }
 
 // TypedCategory returns a category with the tax beside it, as an import reads them.
-func (booksHelpers) TypedCategory(parts []api.CategoryPart) string {
+func (booksHelpers) TypedCategory(parts []booksapi.CategoryPart) string {
 	if len(parts) == 3 && parts[2].Category.Code == string(category.BankFees) { // the import adds it again
 		parts = parts[:2]
 	}
@@ -95,9 +96,9 @@ func withTaxRate(typed, percent string) string {
 
 // taxPage has the tax report, if the co-op has started to charge tax, and the settings.
 type taxPage struct {
-	api.BillingSetup
+	booksapi.BillingSetup
 	Rates  string
-	Report *api.TaxReportResponse
+	Report *booksapi.TaxReportResponse
 
 	Quarters []taxQuarter // the latest, newest first
 	Parties  []taxParty
@@ -105,20 +106,20 @@ type taxPage struct {
 	HasEnded bool // whether those days are over
 	Settings bool // whether the page shows the settings in place of the report
 
-	Filed       *api.TaxReturn   // the return for exactly those days, or nil
-	Warnings    []*api.Localized // without those that the status shows
-	ToRate      int              // how many of the rows that are left out probably need a rate
+	Filed       *booksapi.TaxReturn // the return for exactly those days, or nil
+	Warnings    []*api.Localized    // without those that the status shows
+	ToRate      int                 // how many of the rows that are left out probably need a rate
 	RateOptions []rateOption
 }
 
 // rateChoice is something that a report leaves out, with the rates that a correction can give it.
 type rateChoice struct {
-	api.LeftOut
+	booksapi.LeftOut
 	Options []rateOption
 }
 
 // RateChoice offers the options if l is an invoice or an entry that can be corrected.
-func (booksHelpers) RateChoice(l api.LeftOut, options []rateOption) rateChoice {
+func (booksHelpers) RateChoice(l booksapi.LeftOut, options []rateOption) rateChoice {
 	if l.Final || (l.Kind != "invoice" && l.Kind != "entry") {
 		options = nil
 	}
@@ -145,15 +146,15 @@ func showsSettings(r *kit.Request) bool {
 }
 
 // fillReport adds the report for the days of q, and its status.
-func (d *taxPage) fillReport(pr *api.Presenter, r *kit.Request, q api.TaxReportRequest) error {
-	report, err := api.TaxReportRoute.Answer(pr, q)
+func (d *taxPage) fillReport(pr *api.Presenter, r *kit.Request, q booksapi.TaxReportRequest) error {
+	report, err := booksapi.TaxReportRoute.Answer(pr, q)
 	if err != nil {
 		return err
 	}
 	d.Report = &report
 	d.HasEnded = report.Until <= pr.Today().String()
 	d.CanFile = pr.Me.Holds(member.Treasurer) && d.HasEnded && len(report.Filed) == 0
-	d.RateOptions = taxRateOptions(r.Translator, pr.Categories())
+	d.RateOptions = taxRateOptions(r.Translator, booksapi.Categories(pr))
 	if len(report.Filed) == 1 && report.Filed[0].Paid != "" {
 		d.Filed = &report.Filed[0]
 	}
@@ -191,7 +192,7 @@ type taxParty struct {
 }
 
 func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	q := api.TaxReportRequest{
+	q := booksapi.TaxReportRequest{
 		From: r.Query("first"), Until: r.Query("last"), Basis: r.Query("basis"), Unit: r.Query("unit"),
 	}
 	if q.Basis == "" && usesPaymentDays(pr, q) {
@@ -206,7 +207,7 @@ func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		d.Parties = append(d.Parties, taxParty{who, numbers[who.ID]})
 	}
 	slices.SortFunc(d.Parties, func(a, b taxParty) int { return alphabet.Compare(a.Name, b.Name) })
-	d.BillingSetup, err = api.BillingSetupRoute.Answer(pr, api.Nothing{})
+	d.BillingSetup, err = booksapi.BillingSetupRoute.Answer(pr, api.Nothing{})
 	for _, rate := range d.TaxRates {
 		d.Rates = strings.TrimSpace(d.Rates + " " + r.FormatInput(rate) + "%")
 	}
@@ -217,7 +218,7 @@ func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // usesPaymentDays reports whether the return for the first day of q went by day of payment, or else the latest one.
-func usesPaymentDays(pr *api.Presenter, q api.TaxReportRequest) bool {
+func usesPaymentDays(pr *api.Presenter, q booksapi.TaxReportRequest) bool {
 	unit, _ := tax.FindTaxUnit(pr.State, q.Unit)
 	books := tax.NewTaxBooks(pr.View, unit)
 	if filed, err := books.Find(cmp.Or(q.From, billing.UsualBillingDay(pr.View).String())); err == nil {
@@ -226,12 +227,12 @@ func usesPaymentDays(pr *api.Presenter, q api.TaxReportRequest) bool {
 	return books.UsesPaymentDays()
 }
 
-func downloadTax(pr *api.Presenter, r *kit.Request, q api.TaxReportRequest) (kit.Page, error) {
+func downloadTax(pr *api.Presenter, r *kit.Request, q booksapi.TaxReportRequest) (kit.Page, error) {
 	memory, err := r.Backend.Node.BankMemory()
 	if err := cmp.Or(kit.CheckShowsEveryone(pr), err); err != nil {
 		return kit.Page{}, err
 	}
-	file, err := pr.TaxFile(q, memory)
+	file, err := booksapi.TaxFile(pr, q, memory)
 	if err != nil {
 		return kit.Page{}, err
 	}

@@ -16,6 +16,8 @@ import (
 	"coop/node/service/payroll"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -49,39 +51,41 @@ var wageSubject = kit.Subject{
 }
 
 // payListOfTask returns the page of the month that a task's message names.
-func payListOfTask(t api.Task) string { return wagesPath + "/" + fmt.Sprint(t.What.Args[0]) }
+func payListOfTask(t allapi.Task) string { return wagesPath + "/" + fmt.Sprint(t.What.Args[0]) }
 
 // wagesPage lists the months, the rates and the advances.
 type wagesPage struct {
-	api.WagesResponse
+	booksapi.WagesResponse
 	Accounts []accounts.BankAccount
 	Today    string
 }
 
 func showWages(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.WagesRoute.Answer(pr, api.Nothing{})
+	all, err := booksapi.WagesRoute.Answer(pr, api.Nothing{})
 	d := wagesPage{all, accounts.BankAccounts(pr.State), r.Today()}
 	return kit.Page{Template: "wages", Title: "Wages", Style: "wages", Data: d}, err
 }
 
 // payListPage has a month's list, and the form for its figures.
 type payListPage struct {
-	api.PayListResponse
+	booksapi.PayListResponse
 	Others []api.Who // the members and former members who can be added
 
-	Repeated map[record.ID]*api.PaySlip // for a draft, last month's slips of the workers whose gross pay is the same
+	// for a draft, last month's slips of the workers whose gross pay is the same
+	Repeated map[record.ID]*booksapi.PaySlip
 }
 
 // suggestFigures fills in d.Repeated, because the same gross pay usually has the same deductions.
 func (d *payListPage) suggestFigures(pr *api.Presenter) {
 	start, _ := parse.Month(d.Month)
-	last, err := api.PayListRoute.Answer(pr, api.PayListRequest{Month: start.AddDate(0, -1, 0).Format("2006-01")})
+	last, err := booksapi.PayListRoute.Answer(pr,
+		booksapi.PayListRequest{Month: start.AddDate(0, -1, 0).Format("2006-01")})
 	if err != nil || last.Status != "booked" || last.Unit != d.Unit {
 		return
 	}
-	d.Repeated = map[record.ID]*api.PaySlip{}
+	d.Repeated = map[record.ID]*booksapi.PaySlip{}
 	for _, was := range last.Slips {
-		same := func(s api.PaySlip) bool { return s.Who.ID == was.Who.ID && s.Gross == was.Gross }
+		same := func(s booksapi.PaySlip) bool { return s.Who.ID == was.Who.ID && s.Gross == was.Gross }
 		deducts := was.Net != was.Gross || !d.IsZero(was.Employer) // otherwise an empty net pay follows the gross
 		if deducts && slices.ContainsFunc(d.Slips, same) {
 			d.Repeated[was.Who.ID] = &was
@@ -105,7 +109,7 @@ func (booksHelpers) PayMonth(month string) time.Time {
 
 func showPayList(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d payListPage
-	d.PayListResponse, err = api.PayListRoute.Answer(pr, api.PayListRequest{Month: r.PathValue("id")})
+	d.PayListResponse, err = booksapi.PayListRoute.Answer(pr, booksapi.PayListRequest{Month: r.PathValue("id")})
 	if reason.Is(err, "wage/no-rates") {
 		return kit.Page{Redirect: wagesPath}, nil
 	} else if err != nil {
@@ -119,8 +123,8 @@ func showPayList(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if d.Status == "draft" && d.MayEnter {
 		d.suggestFigures(pr)
 	}
-	d.Others = slices.DeleteFunc(pr.PaidWorkers(), func(who api.Who) bool {
-		return slices.ContainsFunc(d.Slips, func(s api.PaySlip) bool { return s.Who.ID == who.ID })
+	d.Others = slices.DeleteFunc(booksapi.PaidWorkers(pr), func(who api.Who) bool {
+		return slices.ContainsFunc(d.Slips, func(s booksapi.PaySlip) bool { return s.Who.ID == who.ID })
 	})
 	return kit.Page{Template: "wage-list", Title: "Wages", Style: "wages", Data: d}, nil
 }

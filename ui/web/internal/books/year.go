@@ -8,27 +8,29 @@ import (
 	"coop/crdt/rules/year"
 	"coop/node/service/years"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 // yearPage is the auditor's page: what a year's accounts lack, their totals, the signatures and the adoption.
 type yearPage struct {
-	api.YearResponse
-	api.YearsResponse
+	booksapi.YearResponse
+	booksapi.YearsResponse
 	Auditors []api.Who
 	Views    reportViews
 }
 
 func showYear(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d yearPage
-	d.YearResponse, err = api.YearRoute.Answer(pr, api.YearRequest{Year: cmp.Or(r.PathValue("id"), r.Query("year"))})
+	d.YearResponse, err = booksapi.YearRoute.Answer(pr,
+		booksapi.YearRequest{Year: cmp.Or(r.PathValue("id"), r.Query("year"))})
 	if err != nil {
 		return out, err
 	}
-	if d.YearsResponse, err = api.YearsRoute.Answer(pr, api.Nothing{}); err != nil {
+	if d.YearsResponse, err = booksapi.YearsRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	periods, err := api.PeriodsRoute.Answer(pr, api.Nothing{})
+	periods, err := booksapi.PeriodsRoute.Answer(pr, api.Nothing{})
 	d.Auditors = periods.Auditors
 	d.Views = newReportViews(pr, yearsPath, d.Name, r.Query("unit"))
 	// The page is not live, so that nobody signs figures that changed while they read.
@@ -48,7 +50,7 @@ func (d yearPage) ReportPath(unit string) string {
 }
 
 // GapPath returns the path of the page on which something that a year lacks can be put right.
-func (f booksHelpers) GapPath(d yearPage, g api.YearGap) string {
+func (f booksHelpers) GapPath(d yearPage, g booksapi.YearGap) string {
 	switch {
 	case g.Kind == years.GapPay:
 		return wagesPath
@@ -71,7 +73,7 @@ func (f booksHelpers) GapPath(d yearPage, g api.YearGap) string {
 }
 
 // YearStatus words the status of a financial year.
-func (f booksHelpers) YearStatus(y api.FinancialYear) template.HTML {
+func (f booksHelpers) YearStatus(y booksapi.FinancialYear) template.HTML {
 	switch status := year.Status(y.Status); {
 	case y.Decision != nil && y.Decision.Waits != nil:
 		return f.Say("Pending confirmation")

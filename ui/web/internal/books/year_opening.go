@@ -16,6 +16,8 @@ import (
 	"coop/node/service/years"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -26,7 +28,7 @@ const spareOpeningRows = 3
 // openingPage is the form for the opening balance sheet, or its review.
 type openingPage struct {
 	Rows     []openingRow
-	Preview  *api.OpeningSheetResponse
+	Preview  *booksapi.OpeningSheetResponse
 	Warnings []*api.Localized // about a table that was just read
 	Names    []string         // the accounts and categories to suggest
 	Classes  []string         // of shares
@@ -46,7 +48,7 @@ type openingMeaning struct {
 }
 
 func showOpening(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	stated, lastYear := pr.StatedOpening(), pr.State.YearEnv().Of(pr.Today()).FirstDay()-1
+	stated, lastYear := booksapi.StatedOpening(pr), pr.State.YearEnv().Of(pr.Today()).FirstDay()-1
 	d, names := openingPage{Day: cmp.Or(stated.Day, lastYear.String())}, newOpeningLabels(pr, r)
 	for code := range pr.State.Books.Classes.All() {
 		d.Classes = append(d.Classes, string(code))
@@ -60,14 +62,14 @@ func showOpening(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		d.Names = append(d.Names, m.Value)
 	}
 	cmd, posted := r.Result.(years.ProposeOpening)
-	cmd, warnings, err := pr.ReadOpening(cmd)
+	cmd, warnings, err := booksapi.ReadOpening(pr, cmd)
 	d.Warnings = warnings
 	if !posted || err != nil {
 		cmd.Lines = initialOpening(r, stated.Lines, all)
 	}
 	if r.Reviewing {
-		var preview api.OpeningSheetResponse
-		if preview, err = pr.PreviewOpening(cmd); err == nil {
+		var preview booksapi.OpeningSheetResponse
+		if preview, err = booksapi.PreviewOpening(pr, cmd); err == nil {
 			d.Preview, cmd = &preview, preview.Proposes
 		}
 	}
@@ -117,7 +119,7 @@ func newOpeningLabels(pr *api.Presenter, r *kit.Request) openingLabels {
 			"member": r.Say("Member"), "category": r.Say("Category"), "fund": r.Say("Fund"),
 			"supplier": r.Say("Supplier"), "bank": r.Say("Bank account"), "cash": r.Say("Cash box"),
 		}}
-	for _, c := range pr.Categories() {
+	for _, c := range booksapi.Categories(pr) {
 		x.categories[category.Code(c.Code)] = c.Name
 	}
 	return x
@@ -131,7 +133,7 @@ func (x openingLabels) describe(item year.OpeningItem) openingMeaning {
 	} else if m.Value != n.Name && item.Category == "" {
 		m.Label = x.people.Name(item.Account)
 	} else if n.Kind == string(ledger.OwnerPay) { // its name is translated
-		m.Label = x.pr.People([]record.ID{item.Account})[0].Name
+		m.Label = peopleapi.People(x.pr, []record.ID{item.Account})[0].Name
 	}
 	return m
 }
@@ -142,7 +144,7 @@ func (x openingLabels) all() (all []openingMeaning) {
 	for _, a := range accounts.BankAccounts(s) {
 		all = append(all, x.describe(year.OpeningItem{Account: a.ID}))
 	}
-	for _, c := range x.pr.Categories() {
+	for _, c := range booksapi.Categories(x.pr) {
 		if kind := category.Kind(c.Kind); !c.Hidden && (kind == category.Asset || kind == category.Liability) {
 			all = append(all, x.describe(year.OpeningItem{Category: category.Code(c.Code)}))
 		}

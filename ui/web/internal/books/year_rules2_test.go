@@ -20,6 +20,8 @@ import (
 	"coop/node/service/market"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -95,8 +97,8 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 	figures := func() string {
 		return nodetest.Ask(c.Bo, func(v *view.View) string {
 			pr := api.NewPresenter(v, words.Speaker{Language: words.English})
-			p, _ := api.PeriodRoute.Answer(pr, api.IDRequest{ID: "1"})
-			r, _ := api.ReportRoute.Answer(pr, api.ReportRequest{From: "1", To: "1"})
+			p, _ := booksapi.PeriodRoute.Answer(pr, api.IDRequest{ID: "1"})
+			r, _ := booksapi.ReportRoute.Answer(pr, booksapi.ReportRequest{From: "1", To: "1"})
 			all, _ := json.Marshal([]any{p.Period, p.Accounts, p.Signatures, r.Assets, r.Liabilities, r.Equity, r.Funds})
 			return string(all)
 		})
@@ -120,7 +122,7 @@ func TestYearKeepsFiguresSignedUnderRules2(t *testing.T) {
 	c.Confirm(banking.EnterBankLine{Amount: "500", Day: day, EntryPurpose: banking.EntryPurpose{Categories: &[]string{"loans"}}})
 	c.Ana.Refuses(decide.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals,100,,within-surplus"}},
 		"year/above-surplus")
-	client := api.Direct(api.New(c.Ana.Node, words.English, api.Process{}))
+	client := api.Direct(allapi.New(c.Ana.Node, words.English, api.Process{}))
 	more, err := client.Do(t.Context(), decide.OpenProposal{Title: "More", Effects: []string{"dividend:29.59 euro,1,1,deals"}})
 	if err != nil || len(more.Warnings) != 1 || !strings.Contains(more.Warnings[0].Text, "more than the surplus") {
 		t.Fatalf("its author got %+v and %v", more, err)

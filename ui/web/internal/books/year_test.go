@@ -23,6 +23,7 @@ import (
 	"coop/node/start"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -127,8 +128,8 @@ func TestYearInSearchAndCalendar(t *testing.T) {
 	}
 	webtest.WantText(t, webtest.OpenAsMember(t, c.Bo).Get("/find?q=2020"), "Financial year 2020")
 	for h, want := range map[*nodetest.House]int{c.Ana: 1, c.Bo: 2, c.Chi: 0} {
-		client := api.Direct(api.New(h.Node, words.English, api.Process{}))
-		if got, _ := api.Call(t.Context(), client, api.ICalRoute, api.Nothing{}); got.Events != want {
+		client := api.Direct(allapi.New(h.Node, words.English, api.Process{}))
+		if got, _ := api.Call(t.Context(), client, allapi.ICalRoute, api.Nothing{}); got.Events != want {
 			t.Errorf("got %d events, want %d:\n%s", got.Events, want, got.Calendar)
 		}
 	}

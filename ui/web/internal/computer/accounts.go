@@ -7,6 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -129,7 +130,7 @@ func openHome(v *kit.Request) (string, error) {
 // content security policy confines forms to their own origin.
 func forwardTo(v *kit.Request, address string) string {
 	v.Writer.Header().Set("Refresh", "0; url="+address)
-	f := v.NewFrame(v.Language.Say("One moment"), api.Status{})
+	f := v.NewFrame(v.Language.Say("One moment"), allapi.Status{})
 	f.D = address
 	v.Server.WritePage(v.Writer, http.StatusOK, "next", f)
 	return kit.ResponseWritten

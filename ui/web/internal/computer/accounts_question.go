@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -33,7 +34,7 @@ func confirmQuestion(v *kit.Request) (string, error) {
 	if !ok {
 		return "", reason.New("window/none")
 	}
-	f := v.NewFrame(v.Language.Say("One moment"), api.Status{})
+	f := v.NewFrame(v.Language.Say("One moment"), allapi.Status{})
 	f.D = questionPage{Confirmed: true}
 	v.Server.WritePage(v.Writer, http.StatusOK, "older-rules", f)
 	q.Confirm()

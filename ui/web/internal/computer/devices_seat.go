@@ -9,6 +9,7 @@ import (
 	"coop/node/service/computer"
 	"coop/node/service/tellers"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -31,7 +32,7 @@ func seatChoice(owner record.ID, device record.Key) string {
 }
 
 func describeSeat(pr *api.Presenter, key record.Key) seatRow {
-	seat, seen := pr.DescribeSeat(key)
+	seat, seen := computerapi.DescribeSeat(pr, key)
 	return seatRow{Seat: seat, Seen: seen}
 }
 

@@ -5,29 +5,32 @@ import (
 
 	"coop/node/service/computer"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 // hostPage is the data of the page that shows, adds and removes the always-on node.
 type hostPage struct {
-	api.HostResponse
-	Found *api.ConnectHostResponse // the computer that has just answered, or nil
+	computerapi.HostResponse
+	Found *computerapi.ConnectHostResponse // the computer that has just answered, or nil
 }
 
 func showHost(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d hostPage
-	if found, ok := r.Result.(api.ConnectHostResponse); ok {
+	if found, ok := r.Result.(computerapi.ConnectHostResponse); ok {
 		d.Found = &found
 	} else if r.Typed("do") == "add" { // it was rejected
-		d.Found = &api.ConnectHostResponse{Name: r.Typed("found"), Code: r.Typed("check"), App: r.Typed("serves") != ""}
+		d.Found = &computerapi.ConnectHostResponse{
+			Name: r.Typed("found"), Code: r.Typed("check"), App: r.Typed("serves") != "",
+		}
 		_ = d.Found.Device.UnmarshalText([]byte(r.Typed("device"))) // the command reports a bad key
 	}
-	d.HostResponse, err = api.HostRoute.Answer(pr, api.Nothing{})
+	d.HostResponse, err = computerapi.HostRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "hosting", Title: "Always-on node", Data: d}, err
 }
 
 func connectHost(v *kit.Request) (string, error) {
-	found, err := kit.Call(v, api.ConnectHostRoute, api.ConnectHostRequest{Name: v.Typed("domain")})
+	found, err := kit.Call(v, computerapi.ConnectHostRoute, computerapi.ConnectHostRequest{Name: v.Typed("domain")})
 	if err != nil {
 		return "", err
 	}

@@ -3,7 +3,7 @@ package computer
 import (
 	"coop/node/service/computer"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -30,7 +30,7 @@ var hostingSubject = kit.Subject{
 			Heading: f.Say("Always-on node"), Action: f.Say("See what to do"), Path: kit.FixedPath(hostPath),
 		}, computer.TaskExpelHost: {
 			Heading: f.Say("Always-on node"), Action: f.Say("Propose ending its access"),
-			Path: func(t api.Task) string { return "/decisions/new?what=expel&who=" + t.People[0].ID.String() },
+			Path: func(t allapi.Task) string { return "/decisions/new?what=expel&who=" + t.People[0].ID.String() },
 		}}
 	},
 }

@@ -7,26 +7,27 @@ import (
 	"coop/crdt/reason"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 func showProtection(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	keys, err := api.KeysRoute.Answer(pr, api.Nothing{})
+	keys, err := computerapi.KeysRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "guard", Title: "Account protection", Data: keys}, err
 }
 
 func saveProtection(v *kit.Request) (string, error) {
-	q := api.ProtectRequest{
+	q := computerapi.ProtectRequest{
 		Guard: v.Typed("guard"), Passphrase: v.PostFormValue("new"), Before: v.PostFormValue("before"),
 	}
 	if q.Passphrase != v.PostFormValue("again") {
 		return "", reason.New("keys/two-passphrases")
 	}
-	return kit.CallAndConfirm(v, api.ProtectRoute, q, v.Say("Your settings have been saved."), "")
+	return kit.CallAndConfirm(v, computerapi.ProtectRoute, q, v.Say("Your settings have been saved."), "")
 }
 
 func lockKeys(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.LockRoute, api.Nothing{})
+	_, err := kit.Call(v, computerapi.LockRoute, api.Nothing{})
 	return "", err
 }
 
@@ -41,7 +42,7 @@ type sparePhrasePage struct {
 func (d sparePhrasePage) Words() []string { return strings.Fields(d.Shown) }
 
 func showSparePhrase(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	keys, err := api.KeysRoute.Answer(pr, api.Nothing{})
+	keys, err := computerapi.KeysRoute.Answer(pr, api.Nothing{})
 	d := sparePhrasePage{keys.Spare, cmp.Or(r.Typed("shown"), start.NewWords())}
 	return kit.Page{Template: "words-spare", Title: "Spare recovery phrase", Data: d}, err
 }

@@ -5,6 +5,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -45,8 +46,8 @@ func deletePhrase(v *kit.Request) (string, error) {
 	if strings.TrimSpace(answers) == "" {
 		answers = "-" // an empty string would skip the check
 	}
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.ForgetWordsRoute,
-		api.ForgetWordsRequest{Paper: answers})
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, computerapi.ForgetWordsRoute,
+		computerapi.ForgetWordsRequest{Paper: answers})
 	if err == nil {
 		v.SetConfirmation(v.Say("Your recovery phrase was deleted from this computer. Keep your paper copy safe."))
 	}

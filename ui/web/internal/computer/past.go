@@ -8,6 +8,7 @@ import (
 	"coop/node/archive"
 	"coop/node/successor"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -16,7 +17,7 @@ const pastPath = "/computer/past"
 
 // pastPage is one imported history, cut to the size of a page.
 type pastPage struct {
-	api.PastResponse
+	allapi.PastResponse
 	More int // the number of rows left out
 }
 
@@ -62,7 +63,7 @@ func showImportedHistory(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 // readPast verifies and loads an imported history. It is an action because pages are built in the node's event loop,
 // and checking every signature would block that for too long.
 func readPast(v *kit.Request) (string, error) {
-	p, err := kit.Call(v, api.PastRoute, api.IDRequest{ID: v.Typed("id")})
+	p, err := kit.Call(v, allapi.PastRoute, api.IDRequest{ID: v.Typed("id")})
 	if err != nil {
 		return "", err
 	}
@@ -87,13 +88,13 @@ func fitPage[T any](rows *[]T) int {
 
 func importPast(v *kit.Request) (string, error) {
 	for file := range v.Files.All {
-		_, err := api.Send(v.Context(), v.Backend.Client, api.ImportPastRoute, api.Nothing{}, file)
+		_, err := api.Send(v.Context(), v.Backend.Client, allapi.ImportPastRoute, api.Nothing{}, file)
 		return "", err
 	}
 	return "", reason.New("evidence/none")
 }
 
 func removePast(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.RemovePastRoute, api.IDRequest{ID: v.Typed("id")})
+	_, err := kit.Call(v, allapi.RemovePastRoute, api.IDRequest{ID: v.Typed("id")})
 	return "", err
 }

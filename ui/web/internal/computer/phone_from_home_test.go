@@ -14,6 +14,7 @@ import (
 	"coop/sync/fromhome/phoneaddr"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -22,7 +23,7 @@ var anaAtHome = phoneaddr.New(netip.MustParseAddrPort("11.1.0.2:4001"), "Ana")
 
 func withAnasAddress(t *testing.T, code string) string {
 	t.Helper()
-	code, err := api.WithPhoneAddr(code, anaAtHome)
+	code, err := peopleapi.WithPhoneAddr(code, anaAtHome)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"coop/node"
 	"coop/sync/wire"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -45,8 +46,8 @@ func TestPeersAreProbedOnlyForAPerson(t *testing.T) {
 	}
 	user.Get("/sync")
 	awaitProbe("opening a page")
-	client := api.Direct(api.New(ana.Node, words.English, api.Process{}))
-	if _, err := api.Call(t.Context(), client, api.StatusRoute, api.StatusRequest{}); err != nil {
+	client := api.Direct(allapi.New(ana.Node, words.English, api.Process{}))
+	if _, err := api.Call(t.Context(), client, allapi.StatusRoute, allapi.StatusRequest{}); err != nil {
 		t.Fatal(err)
 	}
 	awaitProbe("a command")

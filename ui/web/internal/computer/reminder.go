@@ -7,12 +7,13 @@ import (
 
 	"coop/node/reminder"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 // remindersPage is the data of the page for reminders outside the app.
 type remindersPage struct {
-	api.RemindersResponse
+	computerapi.RemindersResponse
 	Choices               []topicChoice
 	QuietFrom, QuietUntil string
 }
@@ -28,7 +29,7 @@ func showReminders(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if r.Header.Get("HX-Request") == "" { // not for each live update
 		r.Backend.Node.Reminders.RefreshSoon()
 	}
-	d := remindersPage{RemindersResponse: pr.ReminderSettings(r.Backend.Node.Reminders.Settings())}
+	d := remindersPage{RemindersResponse: computerapi.ReminderSettings(pr, r.Backend.Node.Reminders.Settings())}
 	d.QuietFrom, d.QuietUntil, _ = strings.Cut(d.Quiet, "-")
 	labels := map[string]template.HTML{
 		reminder.Orders: r.Say("Orders and pickups"), reminder.Decisions: r.Say("Votes and meetings"),
@@ -45,26 +46,28 @@ func showReminders(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "reminders", Title: "Reminders", Data: d, Live: "here email-state topics-state"}, nil
 }
 
-func setReminders(v *kit.Request, q api.SetRemindersRequest) (string, error) {
-	return kit.CallAndConfirm(v, api.SetRemindersRoute, q, v.Say("Reminder settings saved."), "")
+func setReminders(v *kit.Request, q computerapi.SetRemindersRequest) (string, error) {
+	return kit.CallAndConfirm(v, computerapi.SetRemindersRoute, q, v.Say("Reminder settings saved."), "")
 }
 
 func saveReminderTopics(v *kit.Request) (string, error) {
 	topics := append([]string{}, v.PostForm["topic"]...)
 	quiet := strings.Trim(v.Typed("from")+"-"+v.Typed("until"), "-")
-	return setReminders(v, api.SetRemindersRequest{Topics: &topics, Quiet: &quiet})
+	return setReminders(v, computerapi.SetRemindersRequest{Topics: &topics, Quiet: &quiet})
 }
 
 func saveReminderEmail(v *kit.Request) (string, error) {
-	return setReminders(v, api.SetRemindersRequest{Email: new(v.Typed("email"))})
+	return setReminders(v, computerapi.SetRemindersRequest{Email: new(v.Typed("email"))})
 }
 
 func savePushSubscription(v *kit.Request) (string, error) {
-	return setReminders(v, api.SetRemindersRequest{
-		Push: &api.PushSubscription{Endpoint: v.Typed("endpoint"), Key: v.Typed("p256dh"), Auth: v.Typed("auth")},
+	return setReminders(v, computerapi.SetRemindersRequest{
+		Push: &computerapi.PushSubscription{
+			Endpoint: v.Typed("endpoint"), Key: v.Typed("p256dh"), Auth: v.Typed("auth"),
+		},
 	})
 }
 
 func switchDesktopReminders(v *kit.Request) (string, error) {
-	return setReminders(v, api.SetRemindersRequest{Desktop: new(v.Typed("on") != "")})
+	return setReminders(v, computerapi.SetRemindersRequest{Desktop: new(v.Typed("on") != "")})
 }

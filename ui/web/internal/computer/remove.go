@@ -5,6 +5,8 @@ import (
 	"net/http"
 
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -19,14 +21,14 @@ type removeCoopPage struct {
 
 func showRemoveCoop(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	var d removeCoopPage
-	if s, _ := api.StatusRoute.Answer(pr, api.StatusRequest{}); s.Joined {
+	if s, _ := allapi.StatusRoute.Answer(pr, allapi.StatusRequest{}); s.Joined {
 		if d.Devices, err = listDevices(pr); err != nil {
 			return out, err
 		}
-		d.OnlyHere = pr.OnlyHere()
+		d.OnlyHere = computerapi.OnlyHere(pr)
 		d.Open, err = listOpenItems(pr)
 	} else {
-		d.IsOut = pr.WasAdmitted()
+		d.IsOut = computerapi.WasAdmitted(pr)
 	}
 	return kit.Page{Template: "remove", Title: "Remove from this computer", Data: d}, err
 }
@@ -34,19 +36,19 @@ func showRemoveCoop(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error)
 // removeCoop deletes the data folder. Like [stopNode], it writes the last page itself. After a cancelled
 // request, that leads to the welcome page of a free folder, which has to run before this one stops.
 func removeCoop(v *kit.Request) (string, error) {
-	q := api.RemoveRequest{Coop: v.Typed("coop"), Sure: v.Typed("sure") != ""}
+	q := computerapi.RemoveRequest{Coop: v.Typed("coop"), Sure: v.Typed("sure") != ""}
 	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
 	var welcome string
 	if host, err := hostOf(v); err == nil && v.Typed("start-again") != "" {
 		welcome, _ = host.Open(ctx, "", "") // without it, the last page says to open Coop again
 	}
-	if _, err := api.Call(ctx, v.Backend.Client, api.RemoveRoute, q); err != nil {
+	if _, err := api.Call(ctx, v.Backend.Client, computerapi.RemoveRoute, q); err != nil {
 		return "", err
 	}
 	if welcome != "" {
 		return forwardTo(v, welcome), nil
 	}
 	v.Server.WritePage(v.Writer, http.StatusOK, "removed",
-		v.NewFrame(v.Language.Say("Removed from this computer"), api.Status{}))
+		v.NewFrame(v.Language.Say("Removed from this computer"), allapi.Status{}))
 	return kit.ResponseWritten, nil
 }

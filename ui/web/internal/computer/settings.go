@@ -9,13 +9,17 @@ import (
 	"coop/node/service/computer"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 )
 
 // settingsPage is the data of the Settings page.
 type settingsPage struct {
 	Devices    deviceList
-	Keys       api.KeysResponse
+	Keys       computerapi.KeysResponse
 	Open       openItems
 	NeedsTrust bool    // whether the data folder looks copied, so that nothing is signed until the user confirms it
 	Startup    *Habits // nil if the server has no [Host]
@@ -32,7 +36,7 @@ func showSettings(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if d.Devices, err = listDevices(pr); err != nil {
 		return out, err
 	}
-	if d.Keys, err = api.KeysRoute.Answer(pr, api.Nothing{}); err != nil {
+	if d.Keys, err = computerapi.KeysRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
 	if d.Open, err = listOpenItems(pr); err != nil {
@@ -47,21 +51,22 @@ func showSettings(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // openItems is the user's unfinished business, which is shown before they leave or remove the co-op.
 type openItems struct {
-	Listings []api.Listing
+	Listings []marketapi.Listing
 	Payments []api.Payment // payments that await acceptance
-	Rest     api.Unsettled
+	Rest     booksapi.Unsettled
 }
 
 func listOpenItems(pr *api.Presenter) (openItems, error) {
-	own, err := api.ListingsRoute.Answer(pr, api.ListingsRequest{Mine: true})
+	own, err := marketapi.ListingsRoute.Answer(pr, marketapi.ListingsRequest{Mine: true})
 	if err != nil {
 		return openItems{}, err
 	}
-	pending, err := api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: pr.Me.ID.String(), Status: "pending"})
+	pending, err := booksapi.PaymentsRoute.Answer(pr,
+		booksapi.PaymentsRequest{Who: pr.Me.ID.String(), Status: "pending"})
 	if err != nil {
 		return openItems{}, err
 	}
-	rest, err := api.UnsettledRoute.Answer(pr, api.WhoRequest{})
+	rest, err := booksapi.UnsettledRoute.Answer(pr, api.WhoRequest{})
 	return openItems{own.Listings, pending.Payments, rest}, err
 }
 
@@ -99,13 +104,13 @@ func saveName(v *kit.Request) (string, error) {
 
 // confirmClock tells the node that its clock is right, although its peers disagree.
 func confirmClock(v *kit.Request) (string, error) {
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.ClockOKRoute, api.Nothing{})
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, computerapi.ClockOKRoute, api.Nothing{})
 	return "", err
 }
 
 // trustDataFolder confirms that no other copy of the data folder is in use, so that the node signs again.
 func trustDataFolder(v *kit.Request) (string, error) {
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.TrustHomeRoute, api.Nothing{})
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, computerapi.TrustHomeRoute, api.Nothing{})
 	return "", err
 }
 
@@ -118,7 +123,7 @@ func leaveCoop(v *kit.Request) (string, error) {
 // nothing would answer a redirect.
 func stopNode(v *kit.Request) (string, error) {
 	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
-	f := v.NewFrame(v.Language.Say("Coop has stopped"), api.Status{})
+	f := v.NewFrame(v.Language.Say("Coop has stopped"), allapi.Status{})
 	if k, ok := keeperOf(v); ok {
 		f.D = k.StopAll(ctx)
 	}

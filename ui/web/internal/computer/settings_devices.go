@@ -6,6 +6,8 @@ import (
 	"coop/node/service/computer"
 	"coop/node/service/tellers"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -25,22 +27,22 @@ type deviceList struct {
 
 // deviceRow is one of the user's devices, and what can be done with it.
 type deviceRow struct {
-	api.Device
-	CanTakeOver bool         // whether it can become the teller in place of another of the user's devices
-	Successors  []api.Device // if it is a teller, the devices that could take over when it is removed
-	Blocked     bool         // whether a successor would not get confirmations going; see deviceList.Misses
-	Selected    bool         // whether its removal form starts open
+	peopleapi.Device
+	CanTakeOver bool               // whether it can become the teller in place of another of the user's devices
+	Successors  []peopleapi.Device // if it is a teller, the devices that could take over when it is removed
+	Blocked     bool               // whether a successor would not get confirmations going; see deviceList.Misses
+	Selected    bool               // whether its removal form starts open
 }
 
-// deviceInUse is the state of an [api.Device] that may sign.
+// deviceInUse is the state of an [peopleapi.Device] that may sign.
 const deviceInUse = "in use"
 
 func listDevices(pr *api.Presenter) (deviceList, error) {
-	own, err := api.DevicesRoute.Answer(pr, api.Nothing{})
+	own, err := computerapi.DevicesRoute.Answer(pr, api.Nothing{})
 	list := deviceList{
 		Misses: tellers.Misses(pr.View),
 
-		HasTeller: slices.ContainsFunc(own.Devices, func(d api.Device) bool { return d.Teller }),
+		HasTeller: slices.ContainsFunc(own.Devices, func(d peopleapi.Device) bool { return d.Teller }),
 	}
 	if missed, ok := tellers.MissedComputer(pr.View); ok {
 		list.Missed = missed.Name
@@ -50,11 +52,11 @@ func listDevices(pr *api.Presenter) (deviceList, error) {
 		row := deviceRow{Device: device, Blocked: list.Misses}
 		row.CanTakeOver = active && list.HasTeller && !list.Misses && !device.Teller && !device.Phone
 		if device.Teller {
-			row.Successors = slices.DeleteFunc(slices.Clone(own.Devices), func(other api.Device) bool {
+			row.Successors = slices.DeleteFunc(slices.Clone(own.Devices), func(other peopleapi.Device) bool {
 				return other.Key == device.Key || other.State != deviceInUse
 			})
 			// A phone is offered only if nothing else could take over from a lost teller.
-			isPhone := func(d api.Device) bool { return d.Phone }
+			isPhone := func(d peopleapi.Device) bool { return d.Phone }
 			if computers := slices.DeleteFunc(slices.Clone(row.Successors), isPhone); len(computers) > 0 {
 				row.Successors = computers
 			}
@@ -68,9 +70,9 @@ func listDevices(pr *api.Presenter) (deviceList, error) {
 
 // lostDevicePage is the data of the page that lists what to do after losing a device.
 type lostDevicePage struct {
-	Devices  deviceList   // without this computer, which cannot be the lost one
-	Invites  []api.Invite // the user's open invitations, whose codes may be on the lost device
-	HasSpare bool         // whether the user has a spare recovery phrase
+	Devices  deviceList         // without this computer, which cannot be the lost one
+	Invites  []peopleapi.Invite // the user's open invitations, whose codes may be on the lost device
+	HasSpare bool               // whether the user has a spare recovery phrase
 }
 
 // showLostDevice opens the removal form of the device whose key is in the query parameter "device", or of the only
@@ -86,13 +88,13 @@ func showLostDevice(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 		rows[i].Selected = len(rows) == 1 || row.Key.String() == r.Query("device")
 	}
 	d.Devices.Rows = rows
-	keys, err := api.KeysRoute.Answer(pr, api.Nothing{})
+	keys, err := computerapi.KeysRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
 	d.HasSpare = keys.Spare
-	open, err := api.InvitesRoute.Whole(pr, api.InvitesRequest{State: "open"})
-	d.Invites = slices.DeleteFunc(open.Invites, func(i api.Invite) bool { return i.By.ID != pr.Me.ID })
+	open, err := peopleapi.InvitesRoute.Whole(pr, peopleapi.InvitesRequest{State: "open"})
+	d.Invites = slices.DeleteFunc(open.Invites, func(i peopleapi.Invite) bool { return i.By.ID != pr.Me.ID })
 	return kit.Page{Template: "lost", Title: "Lost or stolen device", Data: d, Live: "computers codes"}, err
 }
 

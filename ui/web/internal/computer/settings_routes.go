@@ -7,7 +7,7 @@ import (
 	"coop/node/service/peers"
 	"coop/node/service/tellers"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/people"
 )
@@ -110,8 +110,8 @@ var settingsSubject = kit.Subject{
 }
 
 // lostActPath leads to the order or the proposal on which an action did not count, or else to the list of problems.
-func lostActPath(f kit.Frame) func(api.Task) string {
-	return func(t api.Task) string {
+func lostActPath(f kit.Frame) func(allapi.Task) string {
+	return func(t allapi.Task) string {
 		if t.About != nil {
 			return f.PathOf(t.About)
 		}

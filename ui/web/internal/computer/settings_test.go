@@ -21,6 +21,8 @@ import (
 	"coop/node/view"
 	"coop/sync/replica"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -209,29 +211,29 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 // TestSyncIndicatorShowsTheMostUrgentStatus checks that the sync indicator shows the most urgent status.
 func TestSyncIndicatorShowsTheMostUrgentStatus(t *testing.T) {
 	since, wrong := time.Now(), &api.Localized{Text: "x"}
-	peer := func(equal bool, left uint64) api.Peer {
-		return api.Peer{Live: true, Heard: since, Equal: equal, Receiving: left}
+	peer := func(equal bool, left uint64) computerapi.Peer {
+		return computerapi.Peer{Live: true, Heard: since, Equal: equal, Receiving: left}
 	}
-	busy := api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0), peer(false, 3)}}
+	busy := allapi.Status{Kept: 2, Peers: []computerapi.Peer{peer(true, 0), peer(false, 3)}}
 	for _, c := range []struct {
 		says    string
 		trouble int
-		status  api.Status
+		status  allapi.Status
 	}{
-		{"Needs attention changes can’t be saved", 1, api.Status{Broken: wrong, ShutOut: wrong, Peers: busy.Peers}},
+		{"Needs attention changes can’t be saved", 1, allapi.Status{Broken: wrong, ShutOut: wrong, Peers: busy.Peers}},
 		{"Needs attention 2 new problems", 2, busy},
-		{"Needs attention another computer refused to sync", 0, api.Status{ShutOut: wrong, Alone: &since}},
-		{"No one reachable changes will sync later", 0, api.Status{}},
-		{"No one reachable since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
-		{"No one reachable 2 changes have not been delivered yet", 0, api.Status{Alone: &since, Kept: 2}},
-		{"Connecting…", 0, api.Status{Alone: &since, Kept: 2, Connecting: []api.Connecting{{}}}},
-		{"Saved on this computer", 0, api.Status{Solitary: true, Kept: 2}},
+		{"Needs attention another computer refused to sync", 0, allapi.Status{ShutOut: wrong, Alone: &since}},
+		{"No one reachable changes will sync later", 0, allapi.Status{}},
+		{"No one reachable since", 0, allapi.Status{Alone: &since, Peers: []computerapi.Peer{{Equal: true}}}},
+		{"No one reachable 2 changes have not been delivered yet", 0, allapi.Status{Alone: &since, Kept: 2}},
+		{"Connecting…", 0, allapi.Status{Alone: &since, Kept: 2, Connecting: []computerapi.Connecting{{}}}},
+		{"Saved on this computer", 0, allapi.Status{Solitary: true, Kept: 2}},
 		{"Up to date Just arrived: 1 message, 2 other changes", 0,
-			api.Status{Peers: busy.Peers[:1], Arrived: api.Arrived{Messages: 1, All: 3}}},
+			allapi.Status{Peers: busy.Peers[:1], Arrived: api.Arrived{Messages: 1, All: 3}}},
 		{"Syncing 3 changes left", 0, busy},
-		{"Not delivered yet 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
-		{"Syncing ", 0, api.Status{Peers: []api.Peer{peer(false, 0)}}},
-		{"Up to date with 1 computer", 0, api.Status{Peers: []api.Peer{peer(true, 0), peer(false, 0)}}},
+		{"Not delivered yet 2 changes", 0, allapi.Status{Kept: 2, Peers: []computerapi.Peer{peer(true, 0)}}},
+		{"Syncing ", 0, allapi.Status{Peers: []computerapi.Peer{peer(false, 0)}}},
+		{"Up to date with 1 computer", 0, allapi.Status{Peers: []computerapi.Peer{peer(true, 0), peer(false, 0)}}},
 	} {
 		if got := syncWord(c.status, c.trouble); !strings.HasPrefix(got, c.says) {
 			t.Errorf("it says %q, not %q", got, c.says)
@@ -365,7 +367,7 @@ func moreTellersForm(t *testing.T, covered map[string]bool) {
 }
 
 // syncWord returns the header's sync status, given the number of new problems.
-func syncWord(s api.Status, problems int) string {
+func syncWord(s allapi.Status, problems int) string {
 	w := kit.Frame{Status: s, NewProblems: problems, Translator: kit.Translator{Language: words.Window}, Time: time.Now()}.Sync()
 	return string(w.Word) + " " + string(w.More)
 }

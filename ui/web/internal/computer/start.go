@@ -10,6 +10,7 @@ import (
 	"coop/sync/fromhome/phoneaddr"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -169,7 +170,7 @@ type waitPage struct {
 
 // showWaiting redirects to Home once the computer is admitted. After a recovery, Home offers to remove the lost device.
 func showWaiting(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	status, _ := api.StatusRoute.Answer(pr, api.StatusRequest{})
+	status, _ := allapi.StatusRoute.Answer(pr, allapi.StatusRequest{})
 	if status.Joined {
 		return kit.Page{Redirect: "/"}, nil
 	}

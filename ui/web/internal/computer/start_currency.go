@@ -13,7 +13,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/iso4217"
 	"coop/node/start"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -75,7 +75,7 @@ func chosenCurrencies(v *kit.Request) (units, bylaws []string, err error) {
 			units = append(units, code)
 		}
 		clause, nouns := member.UnitNouns+"/"+code, own+","+cmp.Or(v.Typed("several"), own)
-		bylaws, err = append(bylaws, clause+"="+nouns), api.CheckUnitNouns(clause, nouns, units)
+		bylaws, err = append(bylaws, clause+"="+nouns), decideapi.CheckUnitNouns(clause, nouns, units)
 	}
 	if at := slices.Index(units, "hour"); at >= 0 && template.Unit == "hour" {
 		// With the two decimals on which scripts rely, three times 20 minutes are 59.

@@ -7,13 +7,14 @@ import (
 	"coop/crdt/rules/member"
 	"coop/node/service/peers"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 // syncPage is the data of the Sync page: the other people's devices, the tellers, and what has not synced yet.
 type syncPage struct {
-	api.PeersResponse
-	api.TellersResponse
+	computerapi.PeersResponse
+	computerapi.TellersResponse
 	Rows      []syncRow
 	MoreRows  int        // the number of people that Rows leaves out
 	Uncertain bool       // whether the tellers may be reachable through others, although nothing shows that
@@ -31,7 +32,7 @@ type syncPage struct {
 const maxSyncRows = 12
 
 // LatestKept returns the most recent of the user's unsynced changes.
-func (d syncPage) LatestKept() []api.Kept { return d.Kept[:min(len(d.Kept), maxSyncRows)] }
+func (d syncPage) LatestKept() []computerapi.Kept { return d.Kept[:min(len(d.Kept), maxSyncRows)] }
 
 // nextStep is a link to the page for a next step.
 type nextStep struct {
@@ -42,15 +43,15 @@ type nextStep struct {
 func showSync(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d syncPage
 	if r.Backend.Relaying != nil && r.Backend.Relaying() {
-		d.Relay = pr.RelayCheck()
+		d.Relay = computerapi.RelayCheck(pr)
 	}
-	if d.PeersResponse, err = api.PeersRoute.Answer(pr, api.Nothing{}); err != nil {
+	if d.PeersResponse, err = computerapi.PeersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	if d.TellersResponse, err = api.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
+	if d.TellersResponse, err = computerapi.TellersRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
-	if d.FromHome.FromHomeResponse, err = api.FromHomeRoute.Answer(pr, api.Nothing{}); err != nil {
+	if d.FromHome.FromHomeResponse, err = computerapi.FromHomeRoute.Answer(pr, api.Nothing{}); err != nil {
 		return out, err
 	}
 	rows := listSyncRows(pr, d.Peers, d.FromHome.Devices)
@@ -61,7 +62,7 @@ func showSync(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d.Folder = describeFolder(pr, r)
 	noteFiles(d.Rows, d.Folder)
 	d.Hosted = pr.State.People.Bylaws.Text(member.HostName) != ""
-	d.PhoneLink = pr.PhoneLink()
+	d.PhoneLink = computerapi.PhoneLink(pr)
 	d.Uncertain = peers.PingDue(pr.View) && d.Provisional == 0
 	live := "word warnings overview confirming nearby-line host-line"
 	if !r.Server.Sample {
@@ -119,7 +120,7 @@ func (f syncHelpers) Briefly(t time.Time) template.HTML {
 
 // syncNow asks one peer, or all of them, for their changes. It claims success only if a peer is connected.
 func syncNow(v *kit.Request) (string, error) {
-	synced, err := kit.Call(v, api.SyncRoute, api.SyncRequest{Peer: v.Typed("peer")})
+	synced, err := kit.Call(v, computerapi.SyncRoute, computerapi.SyncRequest{Peer: v.Typed("peer")})
 	if err == nil && synced.Peers > 0 {
 		v.SetConfirmation(v.Say("Sync started. New changes will appear automatically."))
 	} else if err == nil {
@@ -129,13 +130,13 @@ func syncNow(v *kit.Request) (string, error) {
 }
 
 func switchRelay(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.RelayRoute, api.RelayRequest{On: v.Typed("on") != ""})
+	_, err := kit.Call(v, computerapi.RelayRoute, computerapi.RelayRequest{On: v.Typed("on") != ""})
 	return "#relay", err
 }
 
 // AllowDelayed accepts a member's rate-limited changes now.
 func AllowDelayed(v *kit.Request) (string, error) {
-	return kit.CallAndConfirm(v, api.AllowRoute, api.AllowRequest{Who: v.Typed("who")},
+	return kit.CallAndConfirm(v, computerapi.AllowRoute, computerapi.AllowRequest{Who: v.Typed("who")},
 		v.Say("Their changes will now be accepted. If they came in a sync file, import it again."), "")
 }
 

@@ -7,14 +7,16 @@ import (
 	"coop/crdt/rules/member"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 // connectPage is the data of that page.
 type connectPage struct {
 	joinPage
-	Unsent []api.Kept // the latest changes that no other device is known to hold
-	Hosted bool       // whether the co-op has an always-on node
+	Unsent []computerapi.Kept // the latest changes that no other device is known to hold
+	Hosted bool               // whether the co-op has an always-on node
 
 	FromHome fromHomeSection
 }
@@ -25,11 +27,11 @@ func (d connectPage) AsksFromHome() bool {
 }
 
 func showConnect(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	peers, err := api.PeersRoute.Answer(pr, api.Nothing{})
+	peers, err := computerapi.PeersRoute.Answer(pr, api.Nothing{})
 	d := connectPage{joinPage: offeredCode(r), Unsent: syncPage{PeersResponse: peers}.LatestKept()}
 	d.Hosted = pr.State != nil && pr.State.People.Bylaws.Text(member.HostName) != ""
 	if err == nil {
-		d.FromHome.FromHomeResponse, err = api.FromHomeRoute.Answer(pr, api.Nothing{})
+		d.FromHome.FromHomeResponse, err = computerapi.FromHomeRoute.Answer(pr, api.Nothing{})
 	}
 	return kit.Page{Template: "connect", Title: "Connect to your co-op", Data: d, Live: "connection"}, err
 }
@@ -43,7 +45,8 @@ func connectByCode(v *kit.Request) (string, error) {
 	if err := applyFromHome(v); err != nil {
 		return "", err
 	}
-	return kit.CallAndConfirm(v, api.SyncRoute, api.SyncRequest{Code: code}, v.Say("Connected to your co-op."), "/")
+	return kit.CallAndConfirm(v, computerapi.SyncRoute, computerapi.SyncRequest{Code: code},
+		v.Say("Connected to your co-op."), "/")
 }
 
 // serveSyncHeader serves the parts of the page header that describe syncing, so that phone.js can keep them current.
@@ -51,10 +54,10 @@ func serveSyncHeader(v *kit.Request) {
 	s := v.Server
 	w := v.Writer
 	r := v.Request
-	var status api.Status
+	var status allapi.Status
 	read := func(pr *api.Presenter) (err error) {
 		v.ReadOutbox(pr)
-		status, err = api.StatusRoute.Answer(pr, api.StatusRequest{})
+		status, err = allapi.StatusRoute.Answer(pr, allapi.StatusRequest{})
 		return err
 	}
 	if v.Backend == nil || v.ReadView(read) != nil || !status.Joined {

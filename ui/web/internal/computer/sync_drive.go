@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -56,22 +57,22 @@ func showDrive(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 // downloadSyncFile streams a sync file to the browser. The file has all records, because a page cannot inspect the
 // drive to see what its readers already have.
 func downloadSyncFile(v *kit.Request) (string, error) {
-	have, err := kit.Call(v, api.HaveRoute, api.Nothing{})
+	have, err := kit.Call(v, computerapi.HaveRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}
-	to := &kit.DownloadWriter{Request: v, Name: api.BundleName(have.Coop, have.Device)}
-	q := api.BundleRequest{Photos: v.Typed("photos") != "", AskForPhotos: true}
-	_, err = api.Fetch(v.Context(), v.Backend.Client, api.BundleRoute, q, to)
+	to := &kit.DownloadWriter{Request: v, Name: computerapi.BundleName(have.Coop, have.Device)}
+	q := computerapi.BundleRequest{Photos: v.Typed("photos") != "", AskForPhotos: true}
+	_, err = api.Fetch(v.Context(), v.Backend.Client, computerapi.BundleRoute, q, to)
 	return to.Finish(err)
 }
 
 // importSyncFiles imports sync files while they are being uploaded. A file that fails does not stop the others.
 func importSyncFiles(v *kit.Request) (string, error) {
 	var all importedFiles
-	q := api.ReadBundleRequest{Passphrase: v.PostForm.Get("passphrase"), KeepWaiting: true}
+	q := computerapi.ReadBundleRequest{Passphrase: v.PostForm.Get("passphrase"), KeepWaiting: true}
 	for file := range v.Files.All {
-		came, err := api.Send(v.Context(), v.Backend.Client, api.ReadBundleRoute, q, file)
+		came, err := api.Send(v.Context(), v.Backend.Client, computerapi.ReadBundleRoute, q, file)
 		if err != nil {
 			came.Broken = &v.LocalizeError(err).Localized
 		}

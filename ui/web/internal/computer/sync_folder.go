@@ -2,6 +2,7 @@ package computer
 
 import (
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -10,11 +11,11 @@ func describeFolder(pr *api.Presenter, r *kit.Request) *api.FolderResponse {
 	if r.Backend.SharedFolder == nil {
 		return nil
 	}
-	return new(pr.SharedFolder())
+	return new(computerapi.SharedFolder(pr))
 }
 
 // chooseFolder sets the shared folder. Without a path, it stops using one.
 func chooseFolder(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.SetFolderRoute, api.SetFolderRequest{Path: v.Typed("folder")})
+	_, err := kit.Call(v, computerapi.SetFolderRoute, computerapi.SetFolderRequest{Path: v.Typed("folder")})
 	return "#shared-folder", err
 }

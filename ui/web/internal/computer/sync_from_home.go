@@ -8,11 +8,12 @@ import (
 	"coop/sync/fromhome/phoneaddr"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 // fromHomeSection is the data of the row "From home" of the Sync page.
-type fromHomeSection struct{ api.FromHomeResponse }
+type fromHomeSection struct{ computerapi.FromHomeResponse }
 
 // MayCallHome reports whether the router is not asked only because the user has not called this network home.
 func (s fromHomeSection) MayCallHome() bool {
@@ -36,20 +37,22 @@ func (s fromHomeSection) IsUnanswered() bool {
 }
 
 func (s fromHomeSection) hasDevice(way reach.Way) bool {
-	return slices.ContainsFunc(s.Devices, func(p api.DevicePath) bool { return p.Way == string(way) })
+	return slices.ContainsFunc(s.Devices, func(p computerapi.DevicePath) bool { return p.Way == string(way) })
 }
 
 // switchFromHome turns syncing from home on or off.
 func switchFromHome(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.SetFromHomeRoute, api.SetFromHomeRequest{On: v.Typed("on") != ""})
+	_, err := kit.Call(v, computerapi.SetFromHomeRoute, computerapi.SetFromHomeRequest{On: v.Typed("on") != ""})
 	return "#from-home", err
 }
 
 // callNetworkHome says whether the present network is the user's home.
 func callNetworkHome(v *kit.Request) (string, error) {
-	now, err := kit.Call(v, api.FromHomeRoute, api.Nothing{}) // a page that was left open must not turn the switch on
+	// a page that was left open must not turn the switch on
+	now, err := kit.Call(v, computerapi.FromHomeRoute, api.Nothing{})
 	if err == nil {
-		_, err = kit.Call(v, api.SetFromHomeRoute, api.SetFromHomeRequest{On: now.On, AtHome: new(v.Typed("on") != "")})
+		_, err = kit.Call(v, computerapi.SetFromHomeRoute,
+			computerapi.SetFromHomeRequest{On: now.On, AtHome: new(v.Typed("on") != "")})
 	}
 	return "#from-home", err
 }
@@ -61,7 +64,8 @@ func applyFromHome(v *kit.Request) error {
 		return nil
 	}
 	backend := v.Server.NewRequest(v.Writer, v.Request).Backend
-	_, err := api.Call(v.Context(), backend.Client, api.SetFromHomeRoute, api.SetFromHomeRequest{On: true})
+	_, err := api.Call(v.Context(), backend.Client, computerapi.SetFromHomeRoute,
+		computerapi.SetFromHomeRequest{On: true})
 	return err
 }
 

@@ -9,12 +9,13 @@ import (
 	"coop/node/service"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
 // MoreTellersPath returns the address to which a task for more tellers is posted. It names the devices, so that the
 // proposal has those that the user saw.
-func (syncPage) MoreTellersPath(t api.Task) string {
+func (syncPage) MoreTellersPath(t allapi.Task) string {
 	return "/sync?" + url.Values{"seat": advisedTellers(kit.FindReason(t.What, "tellers/propose"))}.Encode()
 }
 

@@ -11,6 +11,7 @@ import (
 	"coop/node/service/peers"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 )
 
 // syncRow is another person on the Sync page, or another device of the user. The fields about the connection describe
@@ -21,7 +22,7 @@ type syncRow struct {
 	OwnDevice  string // the device's name if it is the user's
 	Archive    bool
 	Teller     bool
-	Peer       *api.Peer // its session, if that is live
+	Peer       *computerapi.Peer // its session, if that is live
 	Connecting bool
 	Reached    bool      // whether it is connected, or reachable through others
 	Heard      time.Time // zero if it never was
@@ -86,8 +87,8 @@ func (r syncRow) merge(other syncRow) syncRow {
 }
 
 // listSyncRows returns a row for everyone else who has an authorized device. peers describes v.Peers.
-func listSyncRows(pr *api.Presenter, others []api.Peer, paths []api.DevicePath) (rows []syncRow) {
-	live := map[record.Key]*api.Peer{}
+func listSyncRows(pr *api.Presenter, others []computerapi.Peer, paths []computerapi.DevicePath) (rows []syncRow) {
+	live := map[record.Key]*computerapi.Peer{}
 	for i, p := range pr.Peers {
 		if p.Live {
 			live[p.Device] = &others[i]

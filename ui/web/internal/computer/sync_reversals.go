@@ -5,16 +5,18 @@ import (
 
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 const reversalsPath = "/sync/reversals"
 
 // reversalsPage is the data of the page that lists what has lost its confirmation.
-type reversalsPage struct{ api.ReversalsResponse }
+type reversalsPage struct{ computerapi.ReversalsResponse }
 
 // RepairURL returns the address of the filled-in form that repeats a payment. amount is in the page's notation.
-func (reversalsPage) RepairURL(p api.RevertedPayment, amount string) string {
+func (reversalsPage) RepairURL(p computerapi.RevertedPayment, amount string) string {
 	path, other := "/money/pay", p.To
 	if p.Repair == "request" {
 		path, other = "/money/ask", p.From
@@ -24,7 +26,7 @@ func (reversalsPage) RepairURL(p api.RevertedPayment, amount string) string {
 }
 
 func showReversals(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	all, err := api.ReversalsRoute.Answer(pr, api.Nothing{})
+	all, err := computerapi.ReversalsRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "reversals", Title: "Undone confirmations", Data: reversalsPage{all}}, err
 }
 
@@ -33,8 +35,8 @@ func repeatProposal(v *kit.Request) (string, error) {
 }
 
 // repeatPaymentPath leads from a task to a form that has its person and amount filled in.
-func repeatPaymentPath(f kit.Frame, form string) func(api.Task) string {
-	return func(t api.Task) string {
+func repeatPaymentPath(f kit.Frame, form string) func(allapi.Task) string {
+	return func(t allapi.Task) string {
 		sum := t.Amounts[0]
 		query := url.Values{"to": {t.People[0].ID.String()}, "amount": {f.FormatInput(sum.Amount)}, "unit": {sum.Unit}}
 		return form + "?" + query.Encode()

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/tellers"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -18,14 +19,16 @@ const replacementPath = "/sync/others"
 // each adds a signature until there are enough.
 type replacementPage struct {
 	replacementForm
-	Made      *api.ReseatResponse // the replacement that was just started, signed or reviewed, or nil
-	Seats     []seatRow           // the tellers of Made
-	Signed    bool                // whether the user has just signed Made
-	Advice    *api.Localized      // why a replacement is needed, or nil if it is not
-	Anew      string              // the data folder to found a new co-op from, if too few members are left to sign
-	Completes bool                // whether Made has enough signatures with the user's, and others could still sign
-	Reverted  bool                // whether this device has seen a reversal
-	OnlySigns bool                // whether the user has come to sign a replacement that someone else has started
+	Made   *computerapi.ReseatResponse // the replacement that was just started, signed or reviewed, or nil
+	Seats  []seatRow                   // the tellers of Made
+	Signed bool                        // whether the user has just signed Made
+	Advice *api.Localized              // why a replacement is needed, or nil if it is not
+	// the data folder to found a new co-op from, if too few members are left to sign
+	Anew      string
+	Completes bool // whether Made has enough signatures with the user's, and others could still sign
+	Reverted  bool // whether this device has seen a reversal
+	// whether the user has come to sign a replacement that someone else has started
+	OnlySigns bool
 }
 
 // Form returns the data of the form that starts a replacement.
@@ -36,7 +39,7 @@ func (d replacementPage) Text() string { return string(d.Made.File) }
 
 func showReplacement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := replacementPage{OnlySigns: r.Query("sign") != ""}
-	if made, ok := r.Result.(api.ReseatResponse); ok {
+	if made, ok := r.Result.(computerapi.ReseatResponse); ok {
 		d.Made, d.Signed = &made, r.Typed("do") != "look"
 		others := slices.DeleteFunc(slices.Clone(made.Missing), func(w api.Who) bool { return w.ID == pr.Me.ID })
 		d.Completes = len(others) > 0 && len(made.Signed)+len(made.Missing)-len(others) >= made.Needs
@@ -47,11 +50,11 @@ func showReplacement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 	if r.Typed("do") == "keep" && replacementText(r) != "" {
 		return kit.Page{Download: &kit.Download{Name: "teller-replacement.txt", Body: []byte(replacementText(r))}}, nil
 	}
-	tellers, err := api.TellersRoute.Answer(pr, api.Nothing{})
+	tellers, err := computerapi.TellersRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
-	reversals, err := api.ReversalsRoute.Answer(pr, api.Nothing{})
+	reversals, err := computerapi.ReversalsRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
@@ -96,24 +99,24 @@ func replaceTellers(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return askReplacement(v.IdempotentContext(), v, api.ReplaceTellersRoute, w)
+	return askReplacement(v.IdempotentContext(), v, computerapi.ReplaceTellersRoute, w)
 }
 
 // reviewReplacement uses no idempotency key, which stays free for the signature that follows.
 func reviewReplacement(v *kit.Request) (string, error) {
-	return askReplacement(v.Context(), v, api.SignReseatRoute,
+	return askReplacement(v.Context(), v, computerapi.SignReseatRoute,
 		tellers.SignForcedChange{File: []byte(replacementText(v)), Look: true})
 }
 
 func signReplacement(v *kit.Request) (string, error) {
 	w := tellers.SignForcedChange{File: []byte(replacementText(v)), Again: v.Typed("again") != "",
 		Collect: v.Typed("do") == "collect", Words: v.Typed("words")}
-	return askReplacement(v.IdempotentContext(), v, api.SignReseatRoute, w)
+	return askReplacement(v.IdempotentContext(), v, computerapi.SignReseatRoute, w)
 }
 
 // askReplacement calls r and shows the resulting replacement on the same page.
 func askReplacement[Q any](
-	ctx context.Context, v *kit.Request, r api.Route[Q, api.ReseatResponse], q Q,
+	ctx context.Context, v *kit.Request, r api.Route[Q, computerapi.ReseatResponse], q Q,
 ) (string, error) {
 	made, err := api.Call(ctx, v.Backend.Client, r, q)
 	if err != nil {

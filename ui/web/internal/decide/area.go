@@ -5,7 +5,7 @@ import (
 	"embed"
 	"html/template"
 
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -28,8 +28,8 @@ var Area = &kit.Area{
 func templateFuncs(v kit.Translator) template.FuncMap {
 	return template.FuncMap{
 		"meetings":  func(f kit.Frame) meetingHelpers { return meetingHelpers{f} },
-		"band":      func(p api.Proposal) template.HTML { return resultBar(v, p) },
-		"largeBand": func(p api.Proposal) template.HTML { return largeResultBar(v, p) },
-		"rule":      func(r api.Result) string { return r.Summary.Text },
+		"band":      func(p decideapi.Proposal) template.HTML { return resultBar(v, p) },
+		"largeBand": func(p decideapi.Proposal) template.HTML { return largeResultBar(v, p) },
+		"rule":      func(r decideapi.Result) string { return r.Summary.Text },
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -27,26 +28,27 @@ type boardsPage struct {
 
 // boardCard is one board with its latest decisions.
 type boardCard struct {
-	api.Board
-	Decisions api.ProposalsResponse
+	decideapi.Board
+	Decisions decideapi.ProposalsResponse
 	Votes     bool
 }
 
 // showBoards shows all boards, or the one that the path names.
 func showBoards(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	out, only := kit.Page{Template: "boards", Title: "Boards and committees", Live: "boards"}, r.PathValue("id")
-	all, err := api.BoardsRoute.Answer(pr, api.Nothing{})
+	all, err := decideapi.BoardsRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
-	usual := pr.Board(member.Board{Charter: decide.UsualCharter("", pr.State.People.Units[0])})
+	usual := decideapi.PresentBoard(pr, member.Board{Charter: decide.UsualCharter("", pr.State.People.Units[0])})
 	d := boardsPage{Votes: shared.MayPropose(pr), NewPath: boardCard{Board: usual}.FormPath(proposal.EffectBoard)}
 	for _, b := range all.Boards {
 		if only != "" && only != b.ID.String() {
 			continue
 		}
 		page := api.Page{After: r.Query("after"), Limit: boardDecisionsShown}
-		decisions, err := api.BoardDecisionsRoute.Answer(pr, api.BoardDecisionsRequest{Board: b.Name, Page: page})
+		decisions, err := decideapi.BoardDecisionsRoute.Answer(pr,
+			decideapi.BoardDecisionsRequest{Board: b.Name, Page: page})
 		if err != nil {
 			return out, err
 		}
@@ -73,7 +75,7 @@ func (b boardCard) FormPath(effect string) string {
 
 // deciderChoice lists the boards that could decide a new proposal in place of the members.
 type deciderChoice struct {
-	Boards []api.Board
+	Boards []decideapi.Board
 	Preset string // the name of the board that the link to the form selects, or ""
 
 	UsesPower bool // whether the proposal has an effect, which the directors must sign
@@ -99,7 +101,7 @@ func newDeciderChoice(pr *api.Presenter, query url.Values) (c deciderChoice) {
 	}
 	for _, b := range decide.Boards(pr.View) { // at its meeting, directors without a device vote too
 		if (!c.UsesPower || slices.Contains(b.Powers, kind)) && (decide.CanDecide(pr.View, b) || b.Name == preset) {
-			shown := pr.Board(b)
+			shown := decideapi.PresentBoard(pr, b)
 			// A task needs no signatures at a meeting, and the members' own meeting needs no board.
 			if (kind == proposal.EffectTask || preset == "") && pr.State.Proposals.Meetings.Has(meeting) {
 				shown.Warning = nil

@@ -5,7 +5,7 @@ import (
 
 	"coop/node/service/decide"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -30,9 +30,9 @@ var boardSubject = kit.Subject{
 		}
 		posts, budget := style, style
 		posts.Action = f.Say("Call a meeting")
-		posts.Path = func(t api.Task) string { return "/meetings/new?board=" + url.QueryEscape(t.About.Title) }
+		posts.Path = func(t allapi.Task) string { return "/meetings/new?board=" + url.QueryEscape(t.About.Title) }
 		budget.Action = f.Say("Propose ending it")
-		budget.Path = func(t api.Task) string {
+		budget.Path = func(t allapi.Task) string {
 			return "/decisions/new?what=budget-end&board=" + url.QueryEscape(t.About.Title)
 		}
 		return map[view.TaskKind]kit.TaskStyle{

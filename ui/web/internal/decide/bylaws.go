@@ -7,22 +7,23 @@ import (
 
 	"coop/crdt/rules/member"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
 )
 
 // bylawsPage shows the co-op's rules, grouped by subject.
 type bylawsPage struct {
-	Units   []api.Unit
-	Purpose api.Clause
+	Units   []decideapi.Unit
+	Purpose decideapi.Clause
 	clauseMenu
 }
 
 // clauseMenu arranges the clauses. The purpose is only in All.
 type clauseMenu struct {
-	All    []api.Clause
-	Main   []api.Clause  // the [commonClauses]
-	Groups []clauseGroup // the others, which are folded away
+	All    []decideapi.Clause
+	Main   []decideapi.Clause // the [commonClauses]
+	Groups []clauseGroup      // the others, which are folded away
 }
 
 // commonClauses lists the bylaws that many co-ops change.
@@ -34,11 +35,11 @@ var commonClauses = []string{
 // clauseGroup is a section of the bylaws page.
 type clauseGroup struct {
 	Title   template.HTML
-	Clauses []api.Clause
+	Clauses []decideapi.Clause
 }
 
 func showBylaws(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.BylawsRoute.Answer(pr, api.Nothing{})
+	all, err := decideapi.BylawsRoute.Answer(pr, api.Nothing{})
 	p := bylawsPage{Units: all.Units}
 	for _, c := range all.Clauses {
 		if c.Name == "purpose" {
@@ -50,8 +51,8 @@ func showBylaws(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // groupClauses sorts all clauses but the purpose into sections.
-func groupClauses(v kit.Translator, clauses []api.Clause) clauseMenu {
-	var main, voting, money, joining, nouns, added []api.Clause
+func groupClauses(v kit.Translator, clauses []decideapi.Clause) clauseMenu {
+	var main, voting, money, joining, nouns, added []decideapi.Clause
 	for _, c := range clauses {
 		switch name, _, _ := strings.Cut(c.Name, "/"); {
 		case name == member.Purpose:

@@ -10,6 +10,9 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 	"coop/ui/words"
@@ -17,13 +20,13 @@ import (
 
 // decisionsPage lists proposals and drafts.
 type decisionsPage struct {
-	Which  string         // the status to show, or empty for the overview
-	Open   []api.Proposal // first those that wait for the user's vote
-	Past   []api.Proposal
-	Drafts []api.Draft
+	Which  string               // the status to show, or empty for the overview
+	Open   []decideapi.Proposal // first those that wait for the user's vote
+	Past   []decideapi.Proposal
+	Drafts []decideapi.Draft
 	More   string // the address of the next page, if there is one
 
-	Discussions api.DiscussionsResponse
+	Discussions decideapi.DiscussionsResponse
 }
 
 const (
@@ -43,8 +46,9 @@ func showDecisions(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		out.Data = d
 		return out, err
 	}
-	page, err := api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Status: d.Which, About: q.Get("about"), Brief: true,
-		Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
+	page, err := decideapi.ProposalsRoute.Answer(pr,
+		decideapi.ProposalsRequest{Status: d.Which, About: q.Get("about"), Brief: true,
+			Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
 	d.addProposals(pr, page.Proposals...)
 	if page.Next != "" {
 		q.Set("after", page.Next)
@@ -59,7 +63,7 @@ func (decisionsPage) Statuses() []string { return []string{"open", "passed", "re
 
 // fillOverview loads the open proposals, the latest decisions and the drafts.
 func (d *decisionsPage) fillOverview(pr *api.Presenter) error {
-	open, err := api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Status: "open", Brief: true,
+	open, err := decideapi.ProposalsRoute.Answer(pr, decideapi.ProposalsRequest{Status: "open", Brief: true,
 		Page: api.Page{Limit: proposalsPerPage}})
 	if err != nil {
 		return err
@@ -68,37 +72,37 @@ func (d *decisionsPage) fillOverview(pr *api.Presenter) error {
 	if open.Next != "" {
 		d.More = "/decisions?which=open&after=" + open.Next
 	}
-	for p := range pr.LatestDecisions() {
+	for p := range decideapi.LatestDecisions(pr) {
 		d.addProposals(pr, p)
 		if len(d.Past) == maxRecentDecisions {
 			break
 		}
 	}
-	slices.SortStableFunc(d.Past, func(a, b api.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
-	drafts, err := api.DraftsRoute.Answer(pr, api.DraftsRequest{})
+	slices.SortStableFunc(d.Past, func(a, b decideapi.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
+	drafts, err := decideapi.DraftsRoute.Answer(pr, decideapi.DraftsRequest{})
 	d.Drafts = drafts.Drafts
 	if err == nil {
-		d.Discussions, err = api.DiscussionsRoute.Answer(pr,
-			api.DiscussionsRequest{Page: api.Page{Limit: maxRecentDecisions}})
+		d.Discussions, err = decideapi.DiscussionsRoute.Answer(pr,
+			decideapi.DiscussionsRequest{Page: api.Page{Limit: maxRecentDecisions}})
 	}
 	return err
 }
 
 // addProposals distributes proposals among the sections of the page.
-func (d *decisionsPage) addProposals(pr *api.Presenter, all ...api.Proposal) {
+func (d *decisionsPage) addProposals(pr *api.Presenter, all ...decideapi.Proposal) {
 	for _, p := range all {
 		if p.Status == "open" {
 			d.Open = append(d.Open, p)
-		} else if !slices.ContainsFunc(d.Open, func(listed api.Proposal) bool { return listed.ID == p.ID }) {
+		} else if !slices.ContainsFunc(d.Open, func(listed decideapi.Proposal) bool { return listed.ID == p.ID }) {
 			includeAddedVotes(pr, &p)
 			d.Past = append(d.Past, p)
 		}
 	}
-	slices.SortStableFunc(d.Open, func(a, b api.Proposal) int { return urgency(b) - urgency(a) })
+	slices.SortStableFunc(d.Open, func(a, b decideapi.Proposal) int { return urgency(b) - urgency(a) })
 }
 
 // urgency ranks a proposal by whether it waits for the user's vote, and then by whether its result is open.
-func urgency(p api.Proposal) (rank int) {
+func urgency(p decideapi.Proposal) (rank int) {
 	if p.Mine != nil && p.Mine.Asked {
 		rank = 2
 	}
@@ -108,7 +112,7 @@ func urgency(p api.Proposal) (rank int) {
 	return rank
 }
 
-func decidedAt(p api.Proposal) time.Time {
+func decidedAt(p decideapi.Proposal) time.Time {
 	if p.Decided == nil {
 		return p.Opened
 	}
@@ -117,22 +121,22 @@ func decidedAt(p api.Proposal) time.Time {
 
 // decisionPage shows one proposal, with its votes grouped by option.
 type decisionPage struct {
-	api.Proposal
+	decideapi.Proposal
 	Sides  []optionVotes
-	Marked []api.Vote // the counted ballots of a poll with options
-	Hidden bool       // whether Marked leaves out the ballots that give no reason
-	Lapsed []api.Vote // votes that stopped counting when the motion was amended
-	Late   []api.Vote
-	Former []api.Vote       // votes that were later changed
-	Since  []shared.Excerpt // edits to the draft since the vote started
-	Known  api.Signed       // the record that opened it
-	Copies int              // how many people hold that record
+	Marked []decideapi.Vote // the counted ballots of a poll with options
+	Hidden bool             // whether Marked leaves out the ballots that give no reason
+	Lapsed []decideapi.Vote // votes that stopped counting when the motion was amended
+	Late   []decideapi.Vote
+	Former []decideapi.Vote   // votes that were later changed
+	Since  []shared.Excerpt   // edits to the draft since the vote started
+	Known  computerapi.Signed // the record that opened it
+	Copies int                // how many people hold that record
 
 	StillOpen bool // whether its result is certain, and it still takes votes; see [includeAddedVotes]
 	Added     int  // how many votes were added after that
 	AllVoted  bool // whether everyone had voted when it was decided
 
-	Outcome *api.Outcome // the progress of a decision that passed, or nil
+	Outcome *decideapi.Outcome // the progress of a decision that passed, or nil
 
 	Thread  *threadView
 	SameDay []api.Decision // the meetings on the day that a time poll chose
@@ -151,9 +155,9 @@ func (d decisionPage) HasLongText() bool {
 
 // optionVotes holds the counted votes for one option.
 type optionVotes struct {
-	Option api.OptionTotal
-	Votes  []api.Vote // votes that have a reason or are pending
-	Quiet  []api.Vote // the others
+	Option decideapi.OptionTotal
+	Votes  []decideapi.Vote // votes that have a reason or are pending
+	Quiet  []decideapi.Vote // the others
 }
 
 // Len returns the number of votes.
@@ -165,7 +169,7 @@ func showDecision(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if r.URL.Query().Has("ballots") {
 		maxBallots = math.MaxInt
 	}
-	p, abridged, err := pr.AbridgedProposal(id, maxBallots)
+	p, abridged, err := decideapi.AbridgedProposal(pr, id, maxBallots)
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -176,12 +180,12 @@ func showDecision(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		d.Outcome = nil
 	}
 	d.groupVotes()
-	if now, err := api.DraftRoute.Answer(pr, id); err == nil && p.TextUnread == nil {
+	if now, err := decideapi.DraftRoute.Answer(pr, id); err == nil && p.TextUnread == nil {
 		d.Since = shared.CompareTexts(p.Text, now.Text)
 	}
 	d.Thread = newThreadView(pr, p.ID)
 	d.SameDay = meetingsOnChosenDay(pr, p.ID)
-	d.Known, d.Copies = pr.Provenance(p.ID)
+	d.Known, d.Copies = computerapi.Provenance(pr, p.ID)
 	out := kit.Page{Template: "decision", Title: "{0}", TitleArg: p.DisplayTitle, Data: d, Shown: kit.Shown(pr, p.ID),
 		Style: "polls",
 		Live:  "state links item managed effects decider tally ended wait forward papers votes comments progress known"}
@@ -196,10 +200,10 @@ func showDecision(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // leadsToWork reports whether a decision has progress to report. Choosing people or a date is complete in itself, and
 // so is every effect other than a task or money to spend.
-func leadsToWork(p api.Proposal) bool {
+func leadsToWork(p decideapi.Proposal) bool {
 	if len(p.Effects) > 0 {
 		work := []string{proposal.EffectTask, proposal.EffectBudget, proposal.EffectFund}
-		return slices.ContainsFunc(p.Effects, func(e api.Effect) bool { return slices.Contains(work, e.Kind) })
+		return slices.ContainsFunc(p.Effects, func(e decideapi.Effect) bool { return slices.Contains(work, e.Kind) })
 	}
 	complete := []tally.Type{tally.TypeDraw, tally.TypeElect, tally.TypeOptIn, tally.TypeTime, tally.TypeCheck}
 	return !slices.Contains(complete, tally.Type(p.Type))
@@ -211,10 +215,10 @@ func (d decisionPage) InRoom() bool { return d.Item != nil && d.Item.InRoom }
 // groupVotes groups the votes by option, sorted by name, and sets aside those that do not count.
 func (d *decisionPage) groupVotes() {
 	byName := words.Order()
-	slices.SortStableFunc(d.Votes, func(a, b api.Vote) int { return byName(a.Member.Name, b.Member.Name) })
+	slices.SortStableFunc(d.Votes, func(a, b decideapi.Vote) int { return byName(a.Member.Name, b.Member.Name) })
 	slices.SortStableFunc(d.Silent, func(a, b api.Who) int { return byName(a.Name, b.Name) })
 	if d.Secret != nil {
-		d.Sides = []optionVotes{{Option: api.OptionTotal{Name: string(proposal.Sealed)}}}
+		d.Sides = []optionVotes{{Option: decideapi.OptionTotal{Name: string(proposal.Sealed)}}}
 	} else if d.Result.Shape == string(tally.One) {
 		for _, o := range d.Answers() {
 			d.Sides = append(d.Sides, optionVotes{Option: o})
@@ -237,15 +241,15 @@ func (d *decisionPage) groupVotes() {
 			d.Sides[side].Votes = append(d.Sides[side].Votes, vote)
 		}
 	}
-	slices.SortStableFunc(d.Late, func(a, b api.Vote) int { return a.Time.Compare(b.Time) })
+	slices.SortStableFunc(d.Late, func(a, b decideapi.Vote) int { return a.Time.Compare(b.Time) })
 }
 
 // downloadDecisionProof downloads the audit file with which anyone can recount a decision.
 func downloadDecisionProof(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	p, err := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
-	e, err := api.EvidenceRoute.Answer(pr, api.EvidenceRequest{Decision: p.ID.String()})
+	e, err := allapi.EvidenceRoute.Answer(pr, allapi.EvidenceRequest{Decision: p.ID.String()})
 	return kit.Page{Download: &kit.Download{Name: "decision-" + p.ID.Short() + ".evidence", Body: e.Evidence}}, err
 }

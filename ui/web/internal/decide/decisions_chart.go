@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/rules/tally"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -18,7 +18,7 @@ type voterGroup struct {
 }
 
 // voterGroups returns the groups of a chart in drawing order. People who can no longer vote are in none.
-func voterGroups(r api.Result) []voterGroup {
+func voterGroups(r decideapi.Result) []voterGroup {
 	if !isSimple(r) || r.Sealed {
 		return pollGroups(r)
 	}
@@ -33,7 +33,7 @@ func voterGroups(r api.Result) []voterGroup {
 
 // pollGroups returns the groups of a poll that is not a yes/no vote: its answers, or else everyone who voted, in a
 // colour that does not suggest support.
-func pollGroups(r api.Result) (groups []voterGroup) {
+func pollGroups(r decideapi.Result) (groups []voterGroup) {
 	isDraw := r.Method == string(tally.TypeDraw) // it may count silence as yes
 	if r.Shape != string(tally.One) || r.Sealed || isDraw {
 		return []voterGroup{{"abs", r.Cast}, {"sil", r.Outstanding}}
@@ -45,7 +45,7 @@ func pollGroups(r api.Result) (groups []voterGroup) {
 }
 
 // threshold returns the number of voters before the dashed line of a chart.
-func threshold(r api.Result) int {
+func threshold(r decideapi.Result) int {
 	if r.Sealed {
 		return r.Turnout.Needed
 	}
@@ -65,7 +65,7 @@ func (p decisionPage) IsTie() bool {
 }
 
 // describeResult returns the text alternative of a chart.
-func describeResult(v kit.Translator, r api.Result) template.HTML {
+func describeResult(v kit.Translator, r decideapi.Result) template.HTML {
 	if !isSimple(r) || r.Sealed {
 		return v.Say("{0} of {1} have voted.", r.Cast, r.Electorate)
 	}
@@ -81,17 +81,17 @@ func describeResult(v kit.Translator, r api.Result) template.HTML {
 }
 
 // resultBar draws the votes on a proposal as a thin bar.
-func resultBar(v kit.Translator, p api.Proposal) template.HTML {
+func resultBar(v kit.Translator, p decideapi.Proposal) template.HTML {
 	return drawResult(v, p.Result, "result")
 }
 
 // largeResultBar draws the result bar on a proposal's own page.
-func largeResultBar(v kit.Translator, p api.Proposal) template.HTML {
+func largeResultBar(v kit.Translator, p decideapi.Proposal) template.HTML {
 	return drawResult(v, p.Result, "result large")
 }
 
 // drawResult draws a bar whose full width is the electorate.
-func drawResult(v kit.Translator, r api.Result, class string) template.HTML {
+func drawResult(v kit.Translator, r decideapi.Result, class string) template.HTML {
 	percent := func(n int) float64 { return 100 * float64(n) / float64(max(1, r.Electorate)) }
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg class="%s" role="img"><title>%s</title>`, class, describeResult(v, r))

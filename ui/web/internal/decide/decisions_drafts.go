@@ -4,17 +4,18 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
 // draftPage shows and edits a draft.
 type draftPage struct {
-	api.Draft
+	decideapi.Draft
 	Writing  writing
 	Thread   *threadView
-	LastVote *round       // the latest vote on this text, if any
-	Replaced *round       // the vote whose text has taken the place of this one, if any
-	Meeting  *api.Meeting // the meeting whose minutes it is, if any
+	LastVote *round             // the latest vote on this text, if any
+	Replaced *round             // the vote whose text has taken the place of this one, if any
+	Meeting  *decideapi.Meeting // the meeting whose minutes it is, if any
 }
 
 // AwaitsVote reports whether the next step is to put the draft to a vote: it has had none, or the last one failed and
@@ -24,7 +25,7 @@ func (d draftPage) AwaitsVote() bool {
 }
 
 func showDraft(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	now, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	now, err := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -33,7 +34,7 @@ func showDraft(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d.LastVote = d.Thread.lastVoteOn(now.ID)
 	d.Replaced = d.Thread.replacement(now.ID)
 	if id, ok := pr.State.Meetings.Drafts.Get(now.ID); ok {
-		m, _ := api.MeetingRoute.Answer(pr, api.IDRequest{ID: id.String()}) // it exists
+		m, _ := decideapi.MeetingRoute.Answer(pr, api.IDRequest{ID: id.String()}) // it exists
 		d.Meeting = &m
 	}
 	d.Writing, err = newWriting(pr, r, now)

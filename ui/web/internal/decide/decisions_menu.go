@@ -9,6 +9,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -47,7 +48,7 @@ func newProposalMenu(pr *api.Presenter, r *kit.Request) (m proposalMenu, err err
 	}
 	m.addEffects(pr, r)
 	m.addPurposes(r)
-	all, err := api.PollTemplatesRoute.Answer(pr, api.Nothing{})
+	all, err := decideapi.PollTemplatesRoute.Answer(pr, api.Nothing{})
 	for _, t := range all.Templates {
 		path := formPath(newPollPath, r.URL.Query(), "for", t.Type, "template", t.ID.String())
 		m.add(r.Say("Poll templates"), menuChoice{kit.Isolated(t.Name), t.TypeName.Text, path})
@@ -57,7 +58,7 @@ func newProposalMenu(pr *api.Presenter, r *kit.Request) (m proposalMenu, err err
 
 // menuBeforeUpgrade has all that a co-op can propose while it must upgrade, and takes the place of the form.
 func menuBeforeUpgrade(pr *api.Presenter, r *kit.Request) (m proposalMenu) {
-	for _, k := range pr.EffectKinds() {
+	for _, k := range decideapi.EffectKinds(pr) {
 		if decide.EffectWorksBeforeUpgrade(k.Kind) {
 			path := formPath(newProposalPath, r.URL.Query(), "what", k.Kind)
 			m.Common = append(m.Common, menuChoice{k.Title.Text, k.Title.Hint, path})
@@ -72,7 +73,7 @@ func (m *proposalMenu) addEffects(pr *api.Presenter, r *kit.Request) {
 		"propose/rules": r.Say("Change the rules"),
 	}
 	parts := pr.State.Menus.Choice()
-	for _, k := range pr.EffectKinds() {
+	for _, k := range decideapi.EffectKinds(pr) {
 		if k.Group == nil || !parts.Uses(partsOfEffects[k.Kind]) {
 			continue
 		}

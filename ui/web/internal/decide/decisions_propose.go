@@ -13,6 +13,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/peers"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -28,24 +29,24 @@ type proposePage struct {
 	Menu   proposalMenu   // only beside the form for a question
 	Kind   string         // the chosen kind of effect, or pollKind
 	Title  *api.Localized // the title of the chosen effect; nil for a poll
-	Fields []api.FormField
-	Types  []api.PollType // the types of motion that can carry the effect
+	Fields []decideapi.FormField
+	Types  []decideapi.PollType // the types of motion that can carry the effect
 
 	PollDays      int // the usual voting period of a poll
 	SuggestedDays int // a longer one that slow voters need, or 0
 
 	Decider deciderChoice
-	Units   []api.Unit
+	Units   []decideapi.Unit
 	Clauses clauseMenu
-	Clause  *api.Clause // the clause that was chosen, if any
-	Drafts  []api.Draft
-	Draft   api.Draft // the draft to vote on; zero if the text is new
+	Clause  *decideapi.Clause // the clause that was chosen, if any
+	Drafts  []decideapi.Draft
+	Draft   decideapi.Draft // the draft to vote on; zero if the text is new
 	From    threadStart
 
-	Opening        *api.Opening // the preview; nil shows the form
-	Typed          []kit.Field  // the form's values, which the preview carries along
-	DraftChanged   bool         // whether the draft changed after it was previewed
-	TitleSuggested bool         // whether the title was generated from the effects
+	Opening        *decideapi.Opening // the preview; nil shows the form
+	Typed          []kit.Field        // the form's values, which the preview carries along
+	DraftChanged   bool               // whether the draft changed after it was previewed
+	TitleSuggested bool               // whether the title was generated from the effects
 
 	presets  map[string]string // see [proposePage.Preset]
 	query    url.Values
@@ -55,13 +56,13 @@ type proposePage struct {
 
 // control is a form field with the page that it is on, as a partial template needs it.
 type control struct {
-	api.FormField
+	decideapi.FormField
 	Page  proposePage
 	Frame kit.Frame
 }
 
 // Chosen reports whether a choice is selected: as it was submitted, or else by default.
-func (c control) Chosen(choice api.FormChoice) bool {
+func (c control) Chosen(choice decideapi.FormChoice) bool {
 	if c.Frame.Form != nil && !c.Page.unfilled {
 		return slices.Contains(c.Frame.Form[c.Name], choice.Value)
 	}
@@ -83,11 +84,11 @@ func showProposalForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 	p.fillEffects(pr)
 	p.query.Set("what", p.Kind)
 	p.Decider = newDeciderChoice(pr, p.query)
-	types, err := api.PollTypesRoute.Answer(pr, api.Nothing{})
+	types, err := decideapi.PollTypesRoute.Answer(pr, api.Nothing{})
 	if err != nil {
 		return out, err
 	}
-	p.Types = slices.DeleteFunc(types.Types, func(t api.PollType) bool {
+	p.Types = slices.DeleteFunc(types.Types, func(t decideapi.PollType) bool {
 		return !t.Motion || (p.Title != nil && !proposal.MayCarry(tally.Type(t.Type), p.Kind))
 	})
 	if err := p.fillBylaws(pr, r, p.query.Get("clause")); err != nil {
@@ -107,18 +108,18 @@ func showProposalForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 
 // fillEffects builds the form of the chosen effect, if there is one.
 func (p *proposePage) fillEffects(pr *api.Presenter) {
-	for _, k := range pr.EffectKinds() {
+	for _, k := range decideapi.EffectKinds(pr) {
 		if k.Kind == p.query.Get("what") {
-			p.Kind, p.Title, p.Fields = k.Kind, k.Title, pr.EffectForm(k.Kind, command.Values(p.query))
+			p.Kind, p.Title, p.Fields = k.Kind, k.Title, decideapi.EffectForm(pr, k.Kind, command.Values(p.query))
 		}
 	}
 	p.hideStorefrontSwitch(pr)
 }
 
 func (p *proposePage) fillBylaws(pr *api.Presenter, r *kit.Request, chosen string) error {
-	laws, err := api.BylawsRoute.Answer(pr, api.Nothing{})
+	laws, err := decideapi.BylawsRoute.Answer(pr, api.Nothing{})
 	p.Units, p.Clauses = laws.Units, groupClauses(r.Translator, laws.Clauses)
-	if i := slices.IndexFunc(laws.Clauses, func(c api.Clause) bool { return c.Name == chosen }); i >= 0 {
+	if i := slices.IndexFunc(laws.Clauses, func(c decideapi.Clause) bool { return c.Name == chosen }); i >= 0 {
 		p.Clause = &laws.Clauses[i]
 	}
 	return err
@@ -130,13 +131,13 @@ func (p *proposePage) fillStart(pr *api.Presenter, r *kit.Request) error {
 	p.PollDays = int(max(laws.Number(member.PollDays), laws.Number(member.ShortestDays)))
 	p.SuggestedDays = peers.SuggestedDays(pr.View, p.PollDays)
 	chosen := cmp.Or(r.Typed("draft"), p.query.Get("draft"))
-	drafts, err := api.DraftsRoute.Answer(pr, api.DraftsRequest{})
+	drafts, err := decideapi.DraftsRoute.Answer(pr, decideapi.DraftsRequest{})
 	if err != nil {
 		return err
 	}
 	p.Drafts = drafts.Drafts
 	if chosen != "" {
-		if p.Draft, err = api.DraftRoute.Answer(pr, api.IDRequest{ID: chosen}); err != nil {
+		if p.Draft, err = decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: chosen}); err != nil {
 			return err
 		}
 		p.offerDraft()
@@ -149,7 +150,7 @@ func (p *proposePage) fillPreview(pr *api.Presenter, r *kit.Request) error {
 	if err != nil {
 		return err
 	}
-	opening, err := pr.Opening(cmd)
+	opening, err := decideapi.PresentOpening(pr, cmd)
 	p.Opening, p.DraftChanged, p.TitleSuggested = &opening, r.Typed("do") == "open", r.Result == titleSuggested
 	p.Typed = slices.DeleteFunc(r.InputFields(), func(f kit.Field) bool {
 		return f.Name == "seen" || f.Name == kit.AloneField || (p.TitleSuggested && f.Name == "title")
@@ -178,12 +179,12 @@ func (p proposePage) Seen() string { return kit.FormatVersion(p.Draft.Version) }
 // NeedsClause reports whether a clause must be chosen before the form can be shown.
 func (p proposePage) NeedsClause() bool {
 	return p.Clause == nil &&
-		slices.ContainsFunc(p.Fields, func(f api.FormField) bool { return f.Input == command.InputClause })
+		slices.ContainsFunc(p.Fields, func(f decideapi.FormField) bool { return f.Input == command.InputClause })
 }
 
 // EmptyField returns the first field that has nothing to choose from, or nil.
-func (p proposePage) EmptyField() *api.FormField {
-	if i := slices.IndexFunc(p.Fields, func(f api.FormField) bool { return f.Empty != nil }); i >= 0 {
+func (p proposePage) EmptyField() *decideapi.FormField {
+	if i := slices.IndexFunc(p.Fields, func(f decideapi.FormField) bool { return f.Empty != nil }); i >= 0 {
 		return &p.Fields[i]
 	}
 	return nil
@@ -261,7 +262,7 @@ func openAsPreviewed(v *kit.Request, cmd decide.OpenProposal) (string, error) {
 		if err := settleProposedDraft(v); err != nil {
 			return kit.ShowAgain, err
 		}
-		now, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: cmd.Draft})
+		now, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: cmd.Draft})
 		if err != nil || kit.FormatVersion(now.Version) != v.Typed("seen") {
 			return kit.ShowAgain, err
 		}

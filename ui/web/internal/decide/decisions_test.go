@@ -14,7 +14,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/people"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -53,7 +53,7 @@ func TestProposalGoesFromPreviewToPassed(t *testing.T) {
 		webtest.WantText(t, p.Get("/decisions?which=passed"), "A second bike", "2 yes, 0 no")
 	}
 	proof := a.Get(at + "/proof")
-	if out, err := api.Audit([]byte(proof)); err != nil || out.Proposal == nil || out.Proposal.Yes != 2 {
+	if out, err := allapi.Audit([]byte(proof)); err != nil || out.Proposal == nil || out.Proposal.Yes != 2 {
 		t.Errorf("the proof shows %+v, %v", out.Proposal, err)
 	}
 }

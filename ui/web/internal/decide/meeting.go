@@ -11,19 +11,22 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // meetingsPage lists the meetings.
 type meetingsPage struct {
-	Upcoming []api.MeetingSummary // earliest first
-	Earlier  []api.MeetingSummary // latest first, with the cancelled ones
+	Upcoming []decideapi.MeetingSummary // earliest first
+	Earlier  []decideapi.MeetingSummary // latest first, with the cancelled ones
 	Next     string
 }
 
 func showMeetings(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.MeetingsRoute.Answer(pr, api.MeetingsRequest{Page: api.Page{After: r.Query("after")}})
+	all, err := decideapi.MeetingsRoute.Answer(pr, decideapi.MeetingsRequest{Page: api.Page{After: r.Query("after")}})
 	d := meetingsPage{Next: all.Next}
 	for _, m := range all.Meetings {
 		if m.Status == "upcoming" {
@@ -37,21 +40,21 @@ func showMeetings(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func downloadCalendar(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	out, err := api.ICalRoute.Answer(pr, api.Nothing{})
+	out, err := allapi.ICalRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Download: &kit.Download{Name: "coop.ics", Body: []byte(out.Calendar)}}, err
 }
 
 // meetingPage shows one meeting.
 type meetingPage struct {
-	api.Meeting
+	decideapi.Meeting
 	Officers []api.Who // those who can be chair or secretary
 	Everyone []api.Who // those who can be listed as present
 	Guests   []api.Who // at a board's meeting, those who have no seat, and are left out of Everyone
 	FirstDay string    // the day that the form for its notice starts with
 	HasDraft bool      // whether its minutes are a draft here. The rules accept any ID, and a draft can be erased
 
-	Boards  []member.Board // those that a new meeting can be for
-	Lapsing []api.Proposal // the items that signing or cancelling would let lapse, with their totals
+	Boards  []member.Board       // those that a new meeting can be for
+	Lapsing []decideapi.Proposal // the items that signing or cancelling would let lapse, with their totals
 
 	present map[record.ID]bool
 }
@@ -61,14 +64,14 @@ func (p meetingPage) IsPresent(who api.Who) bool { return p.present[who.ID] }
 
 // Signed reports whether someone's signature is on the current text and list.
 func (p meetingPage) Signed(who *api.Who) bool {
-	return slices.ContainsFunc(p.Signatures, func(s api.MeetingSignature) bool {
+	return slices.ContainsFunc(p.Signatures, func(s decideapi.MeetingSignature) bool {
 		return s.By.ID == who.ID && !s.Outdated
 	})
 }
 
 // minutesChanges holds the changes since an officer's signature.
 type minutesChanges struct {
-	api.MinutesChanges
+	decideapi.MinutesChanges
 	Excerpts []shared.Excerpt
 }
 
@@ -88,12 +91,12 @@ func (p meetingPage) Base() string { return kit.FormatVersion(p.Version) }
 // Open reports whether the meeting is neither cancelled nor signed.
 func (p meetingPage) Open() bool { return p.Status == "upcoming" || p.Status == "unsigned" }
 
-func newMeetingPage(pr *api.Presenter, m api.Meeting) (meetingPage, error) {
+func newMeetingPage(pr *api.Presenter, m decideapi.Meeting) (meetingPage, error) {
 	d := meetingPage{Meeting: m, present: map[record.ID]bool{}}
 	for _, who := range m.Present {
 		d.present[who.ID] = true
 	}
-	people, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
+	people, err := peopleapi.MembersRoute.Whole(pr, peopleapi.MembersRequest{})
 	for _, p := range people.Members {
 		if p.Standing == member.StatusMember.String() && !pr.State.People.WithoutDevice(p.ID) {
 			d.Officers = append(d.Officers, shared.DisplayName(p))
@@ -126,7 +129,7 @@ func directorsOf(pr *api.Presenter, name string) (all []record.ID) {
 }
 
 func showMeeting(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	m, err := pr.MeetingOutline(api.IDRequest{ID: r.PathValue("id")})
+	m, err := decideapi.MeetingOutline(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -135,7 +138,8 @@ func showMeeting(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	mayEnd := slices.Contains(m.Actions, "sign") || slices.Contains(m.Actions, "cancel")
 	for _, p := range m.Polls {
 		if p.Item != nil && p.Item.Lapses && mayEnd {
-			totals, _ := pr.ProposalTotals(api.IDRequest{ID: p.ID.String()}) // the meeting has just listed it
+			// the meeting has just listed it
+			totals, _ := decideapi.ProposalTotals(pr, api.IDRequest{ID: p.ID.String()})
 			d.Lapsing = append(d.Lapsing, totals)
 		}
 	}
@@ -177,12 +181,12 @@ func correctMinutes(v *kit.Request) (string, error) {
 
 // minutesPage is the printable record of a meeting.
 type minutesPage struct {
-	api.MeetingMinutes
+	decideapi.MeetingMinutes
 	Code template.HTML // the hash of the evidence as a QR code
 }
 
 func showMinutes(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	m, err := api.MeetingMinutesRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	m, err := decideapi.MeetingMinutesRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -202,8 +206,8 @@ func downloadMeetingProof(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if !ok {
 		return kit.Page{}, reason.New("request/number", "records", typed)
 	}
-	q := api.MeetingEvidenceRequest{ID: r.PathValue("id"), Records: n, Whole: r.URL.Query().Has("whole")}
-	e, err := api.MeetingEvidenceRoute.Answer(pr, q)
+	q := decideapi.MeetingEvidenceRequest{ID: r.PathValue("id"), Records: n, Whole: r.URL.Query().Has("whole")}
+	e, err := decideapi.MeetingEvidenceRoute.Answer(pr, q)
 	return kit.Page{Download: &kit.Download{Name: "minutes.evidence", Body: e.Evidence}}, err
 }
 

@@ -9,14 +9,15 @@ import (
 	"coop/node/service/people"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
 
 // shown returns a proposal as the API gives it to Ana.
-func (c roomCoop) shown(t *testing.T, id string) api.Proposal {
-	return nodetest.Ask(c.ana, func(v *view.View) api.Proposal {
-		p, err := api.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id})
+func (c roomCoop) shown(t *testing.T, id string) decideapi.Proposal {
+	return nodetest.Ask(c.ana, func(v *view.View) decideapi.Proposal {
+		p, err := decideapi.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: id})
 		if err != nil {
 			t.Error(err)
 		}

@@ -12,6 +12,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -25,7 +26,8 @@ type meetingForm struct {
 }
 
 func showMeetingForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	page, err := newMeetingPage(pr, api.Meeting{NoticeDays: int(pr.State.People.Bylaws.Number(member.MeetingNotice))})
+	page, err := newMeetingPage(pr,
+		decideapi.Meeting{NoticeDays: int(pr.State.People.Bylaws.Number(member.MeetingNotice))})
 	d := meetingForm{meetingPage: page}
 	d.Chair.ID = pr.Me.ID
 	d.FirstDay = pr.Now.Local().AddDate(0, 0, d.NoticeDays+1).Format(time.DateOnly) // it gives full notice

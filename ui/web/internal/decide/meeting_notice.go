@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -17,13 +18,13 @@ const maxMailLink = 1800
 
 // noticePage is the printable notice of a meeting.
 type noticePage struct {
-	api.MeetingNotice
+	decideapi.MeetingNotice
 	Mail    string // the link that starts an email
 	TooLong bool   // whether that link lacks the text
 }
 
 func showMeetingNotice(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	n, err := api.MeetingNoticeRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	n, err := decideapi.MeetingNoticeRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }
 	d := noticePage{MeetingNotice: n, Mail: "mailto:?subject=" + escape(n.Heading)}
 	body := "&body=" + escape(strings.ReplaceAll(n.AnnouncedText, "\n", "\r\n"))
@@ -34,8 +35,8 @@ func showMeetingNotice(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // votingMeeting returns the meeting that a page's path names.
-func votingMeeting(pr *api.Presenter, r *kit.Request) (api.Meeting, error) {
-	return pr.MeetingOutline(api.IDRequest{ID: r.PathValue("id")})
+func votingMeeting(pr *api.Presenter, r *kit.Request) (decideapi.Meeting, error) {
+	return decideapi.MeetingOutline(pr, api.IDRequest{ID: r.PathValue("id")})
 }
 
 func showMeetingEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -61,12 +62,12 @@ func moveMeeting(v *kit.Request) (string, error) {
 
 // meetingElectionPage is the form that puts an election on a meeting's agenda.
 type meetingElectionPage struct {
-	api.Meeting
+	decideapi.Meeting
 	Candidates []api.Who
 	Roles      []string
-	Role       string         // a suggestion
-	Seats      map[string]int // see [severalSeats]
-	Shared     []api.Role     // see [sharedRoles]
+	Role       string           // a suggestion
+	Seats      map[string]int   // see [severalSeats]
+	Shared     []decideapi.Role // see [sharedRoles]
 }
 
 func showMeetingElection(pr *api.Presenter, r *kit.Request) (kit.Page, error) {

@@ -8,22 +8,23 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
 func showOutcomes(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.OutcomesRoute.Answer(pr, api.OutcomesRequest{Page: api.Page{After: r.Query("after")}})
+	all, err := decideapi.OutcomesRoute.Answer(pr, decideapi.OutcomesRequest{Page: api.Page{After: r.Query("after")}})
 	return kit.Page{Template: "outcomes", Title: "Outcomes", Data: all, Live: "outcomes"}, err
 }
 
 func showOutcome(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	o, err := api.OutcomeRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	o, err := decideapi.OutcomeRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "outcome", Title: "{0}", TitleArg: o.Title, Data: o, Live: "head reports"}, err
 }
 
 // outcomeOf returns the outcome that the page of a decision shows, or nil if it has not passed.
-func outcomeOf(pr *api.Presenter, p api.Proposal) *api.Outcome {
-	o, err := api.OutcomeRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
+func outcomeOf(pr *api.Presenter, p decideapi.Proposal) *decideapi.Outcome {
+	o, err := decideapi.OutcomeRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
 	if err != nil {
 		return nil
 	}
@@ -51,6 +52,6 @@ func (f meetingHelpers) OutcomeState(state string, progress int) template.HTML {
 }
 
 // ReviewDay returns the day of an outcome's next review, which must have one.
-func (meetingHelpers) ReviewDay(o api.Outcome) (time.Time, error) {
+func (meetingHelpers) ReviewDay(o decideapi.Outcome) (time.Time, error) {
 	return parse.Day(o.Review)
 }

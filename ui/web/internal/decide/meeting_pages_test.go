@@ -12,6 +12,7 @@ import (
 	"coop/node/service/people"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -93,7 +94,7 @@ func TestAttendanceListIsAlphabetical(t *testing.T) {
 	t.Parallel()
 	_, ana, _ := nodetest.Willow(t, true, "Zoe", "Éric")
 	got := nodetest.Ask(ana, func(v *view.View) (names []string) {
-		for _, who := range api.NewPresenter(v, words.Speaker{Language: words.English}).RoomVoters() {
+		for _, who := range decideapi.RoomVoters(api.NewPresenter(v, words.Speaker{Language: words.English})) {
 			names = append(names, who.Name)
 		}
 		return names

@@ -6,6 +6,7 @@ import (
 	"coop/crdt/reason"
 	"coop/internal/parse"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -14,21 +15,21 @@ const maxPaperCopies = 100
 
 // papersPage has copies of a form, to print and cut apart.
 type papersPage struct {
-	api.PaperForm
+	decideapi.PaperForm
 	Copies int
 }
 
 func showBallotPapers(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	const copies = 4 // one sheet for most ballots
-	return showPapers(pr, r, api.BallotPaperRoute, copies)
+	return showPapers(pr, r, decideapi.BallotPaperRoute, copies)
 }
 
 func showProxyForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	return showPapers(pr, r, api.ProxyFormRoute, 1)
+	return showPapers(pr, r, decideapi.ProxyFormRoute, 1)
 }
 
 func showPapers(
-	pr *api.Presenter, r *kit.Request, route api.Route[api.IDRequest, api.PaperForm], copies int,
+	pr *api.Presenter, r *kit.Request, route api.Route[api.IDRequest, decideapi.PaperForm], copies int,
 ) (kit.Page, error) {
 	form, err := route.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if typed := r.Query("copies"); typed != "" {

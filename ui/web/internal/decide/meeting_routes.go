@@ -4,7 +4,7 @@ import (
 	"coop/crdt/rules/menu"
 	"coop/node/service/decide"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -50,7 +50,7 @@ var meetingSubject = kit.Subject{
 			decide.TaskMeetingSign:   {Tab: tab, Heading: heading, Action: f.Say("Review the minutes")},
 			decide.TaskOutcome: {
 				Tab: tab, Heading: f.Say("Outcomes"), Action: f.Say("Report progress"),
-				Path: func(t api.Task) string { return "/outcomes/" + t.Proposal.ID.String() },
+				Path: func(t allapi.Task) string { return "/outcomes/" + t.Proposal.ID.String() },
 			},
 		}
 	},

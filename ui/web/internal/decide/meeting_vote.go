@@ -8,18 +8,19 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
 // chairPage runs a meeting. Everyone sees the same, so that it can be projected, with their own actions below.
 type chairPage struct {
-	api.Meeting
-	Current    *api.Proposal        // nil if the meeting has no items
-	Next       *api.Proposal        // the next item that waits, or nil
-	Amounts    []amendableAmount    // those of Current
-	Candidates []api.Who            // whom the user can nominate
-	Declinable []api.Who            // for whom the user can decline, if the form for nominations cannot
-	Others     []api.MeetingSummary // the coming meetings of the same body, the next first
+	decideapi.Meeting
+	Current    *decideapi.Proposal        // nil if the meeting has no items
+	Next       *decideapi.Proposal        // the next item that waits, or nil
+	Amounts    []amendableAmount          // those of Current
+	Candidates []api.Who                  // whom the user can nominate
+	Declinable []api.Who                  // for whom the user can decline, if the form for nominations cannot
+	Others     []decideapi.MeetingSummary // the coming meetings of the same body, the next first
 }
 
 // amendableAmount is an amount that the meeting can lower.
@@ -30,7 +31,7 @@ func (d chairPage) InHall() bool {
 	return len(d.Scrutineers) >= 2 && d.Board == "" && d.Current.Item.AppOnly == nil && d.Current.Secret == nil
 }
 
-func awaitsMeeting(p api.Proposal) bool { return p.Item != nil && p.Item.Stage == "waiting" }
+func awaitsMeeting(p decideapi.Proposal) bool { return p.Item != nil && p.Item.Stage == "waiting" }
 
 func (d chairPage) result(pr *api.Presenter) kit.Page {
 	out := kit.Page{
@@ -52,11 +53,11 @@ func showChair(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return chairPage{Meeting: m}.result(pr), err
 }
 
-func itemWithMeeting(pr *api.Presenter, r *kit.Request) (p api.Proposal, m api.Meeting, err error) {
-	if p, err = pr.ProposalTotals(api.IDRequest{ID: r.PathValue("id")}); p.Item == nil {
+func itemWithMeeting(pr *api.Presenter, r *kit.Request) (p decideapi.Proposal, m decideapi.Meeting, err error) {
+	if p, err = decideapi.ProposalTotals(pr, api.IDRequest{ID: r.PathValue("id")}); p.Item == nil {
 		return p, m, cmp.Or(err, error(reason.New("room/no-item", p.ID)))
 	}
-	m, err = pr.MeetingOutline(api.IDRequest{ID: p.Item.Meeting.ID.String()})
+	m, err = decideapi.MeetingOutline(pr, api.IDRequest{ID: p.Item.Meeting.ID.String()})
 	return p, m, err
 }
 
@@ -66,7 +67,7 @@ func showItem(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		return kit.Page{}, err
 	}
 	d := chairPage{Meeting: m, Current: &p}
-	later := m.Polls[1+slices.IndexFunc(m.Polls, func(o api.Proposal) bool { return o.ID == p.ID }):]
+	later := m.Polls[1+slices.IndexFunc(m.Polls, func(o decideapi.Proposal) bool { return o.ID == p.ID }):]
 	if i := slices.IndexFunc(later, awaitsMeeting); i >= 0 {
 		d.Next = &later[i]
 	}
@@ -84,22 +85,22 @@ func showItem(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if slices.Contains(p.Item.Actions, "nominate") {
 		d.Candidates = possibleCandidates(pr, p.Poll.Role)
 	}
-	own := pr.Declinable(row)
+	own := decideapi.Declinable(pr, row)
 	helps := slices.ContainsFunc(own, func(w api.Who) bool { return w.ID != pr.Me.ID })
 	if helps || slices.Contains(p.Item.Actions, "decline") {
 		d.Declinable = own
 	}
 	d.Others, err = openMeetings(pr)
-	d.Others = slices.DeleteFunc(d.Others, func(o api.MeetingSummary) bool {
+	d.Others = slices.DeleteFunc(d.Others, func(o decideapi.MeetingSummary) bool {
 		return o.ID == m.ID || o.Board != m.Board || o.End.Before(pr.Now)
 	})
-	slices.SortStableFunc(d.Others, func(a, b api.MeetingSummary) int { return a.Start.Compare(b.Start) })
+	slices.SortStableFunc(d.Others, func(a, b decideapi.MeetingSummary) int { return a.Start.Compare(b.Start) })
 	return d.result(pr), err
 }
 
 // possibleCandidates returns the members who could hold a role, or "" if that is not chosen yet.
 func possibleCandidates(pr *api.Presenter, role string) []api.Who {
-	return slices.DeleteFunc(pr.RoomVoters(), func(w api.Who) bool {
+	return slices.DeleteFunc(decideapi.RoomVoters(pr), func(w api.Who) bool {
 		return pr.State.People.CheckDeviceFor(w.ID, role) != nil
 	})
 }

@@ -10,12 +10,13 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
 // endVotePage previews the end of a vote in the app. At a board's meeting, it also takes the votes cast in the room.
 type endVotePage struct {
-	api.Proposal
+	decideapi.Proposal
 	Answers   []countRow // what a director can vote for, each with the papers that the other officer has counted
 	Directors []directorRow
 }
@@ -28,7 +29,7 @@ type directorRow struct {
 }
 
 func showEndOfVote(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	p, err := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if p.Item == nil {
 		return kit.Page{}, cmp.Or(err, error(reason.New("room/no-item", p.ID)))
 	}
@@ -47,7 +48,7 @@ func (d *endVotePage) fillRoom(r *kit.Request) {
 	if d.Poll.Opposable {
 		d.Answers = append(d.Answers, countRow{Name: "none", Label: string(r.Say("None of these"))})
 	}
-	recorded, papers := map[record.ID]api.DirectorVote{}, map[string]int{}
+	recorded, papers := map[record.ID]decideapi.DirectorVote{}, map[string]int{}
 	latest := d.Item.VotesWaiting
 	if len(latest) == 0 {
 		latest = d.Item.VotesRecorded
@@ -81,7 +82,7 @@ func (d *endVotePage) fillRoom(r *kit.Request) {
 }
 
 // choicesOf returns the names of a vote's marks among [endVotePage.Answers].
-func (d endVotePage) choicesOf(vote api.DirectorVote) (names []string) {
+func (d endVotePage) choicesOf(vote decideapi.DirectorVote) (names []string) {
 	switch {
 	case len(vote.Marks) == 0:
 		return []string{"none"}

@@ -3,7 +3,7 @@ package decide
 import (
 	"coop/node/service/decide"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -50,7 +50,7 @@ var roomSubject = kit.Subject{
 	},
 }
 
-func roomTaskPath(t api.Task) string {
+func roomTaskPath(t allapi.Task) string {
 	switch {
 	case t.Proposal == nil:
 		return "/meetings/" + t.About.ID.String() + "/roll"

@@ -12,13 +12,14 @@ import (
 	"coop/node/format/charset"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // rollPage is the scrutineers' list of those present.
 type rollPage struct {
-	api.Meeting
+	decideapi.Meeting
 	Rows     []rollRow
 	Unlisted []api.Who // those who marked themselves as present, but are not ticked
 }
@@ -32,7 +33,7 @@ type rollRow struct {
 
 func showRoll(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	m, err := votingMeeting(pr, r)
-	last := *cmp.Or(m.List, &api.AttendanceList{Present: m.Attendees})
+	last := *cmp.Or(m.List, &decideapi.AttendanceList{Present: m.Attendees})
 	if n := len(m.ListsWaiting); n > 0 {
 		last = m.ListsWaiting[n-1]
 	}
@@ -44,7 +45,7 @@ func showRoll(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		holders[p.Voter.ID] = p.Holder.Name
 	}
 	d, posted := rollPage{Meeting: m}, slices.Sorted(slices.Values(r.PostForm["present"]))
-	for _, who := range pr.RoomVoters() {
+	for _, who := range decideapi.RoomVoters(pr) {
 		if r.Typed("do") == "sign" {
 			_, ticked[who.ID] = slices.BinarySearch(posted, who.ID.String())
 		}
@@ -70,9 +71,9 @@ func signRoll(v *kit.Request) (string, error) {
 
 // roomCountPage is the form for the votes in the room. It starts from the latest count, for corrections and run-offs.
 type roomCountPage struct {
-	api.Proposal
-	Meeting api.Meeting
-	Last    api.RoomCount
+	decideapi.Proposal
+	Meeting decideapi.Meeting
+	Last    decideapi.RoomCount
 }
 
 func showRoomCount(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -80,7 +81,7 @@ func showRoomCount(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	d := roomCountPage{p, m, *cmp.Or(p.Item.Count, &api.RoomCount{})}
+	d := roomCountPage{p, m, *cmp.Or(p.Item.Count, &decideapi.RoomCount{})}
 	if n := len(p.Item.CountsWaiting); n > 0 && !p.Item.CountsWaiting[n-1].Remove {
 		d.Last = p.Item.CountsWaiting[n-1]
 	}
@@ -97,7 +98,7 @@ type countRow struct {
 }
 
 // Rows returns a field for each answer or option, filled in from totals.
-func (d roomCountPage) Rows(totals []api.RoomTotal) (rows []countRow) {
+func (d roomCountPage) Rows(totals []decideapi.RoomTotal) (rows []countRow) {
 	for _, a := range d.Poll.Answers {
 		rows = append(rows, countRow{Name: a.Name, Label: a.Label.Text})
 	}

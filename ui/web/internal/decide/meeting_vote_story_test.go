@@ -14,7 +14,7 @@ import (
 	"coop/node/service/people"
 	"coop/node/service/years"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -202,7 +202,7 @@ func (g *generalMeeting) signAndVerify() {
 	webtest.Run(g.t, g.ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{Media: "print"}))
 	printed := webtest.Evaluate[string](g.t, g.ctx, `document.body.innerText`)
 	webtest.Run(g.t, g.ctx, webtest.EmulateMedia(emulation.SetEmulatedMediaParams{}))
-	audited, err := api.Audit([]byte(file))
+	audited, err := allapi.Audit([]byte(file))
 	if err != nil || audited.Log == nil {
 		g.t.Fatalf("the audit shows no minutes: %v", err)
 	}

@@ -5,19 +5,20 @@ import (
 	"coop/crdt/reason"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // newAmendmentPage is the form that proposes another text for a motion.
 type newAmendmentPage struct {
-	api.Proposal
+	decideapi.Proposal
 	Changes []shared.Excerpt // how the typed text differs from the motion's current one
 	Round   *round           // for its objections
 }
 
 func showAmendmentForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	p, err := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -42,7 +43,7 @@ func proposeAmendment(v *kit.Request) (string, error) {
 
 // amendmentPage shows one amendment with the whole text.
 type amendmentPage struct {
-	api.Amendment
+	decideapi.Amendment
 	MayRefuse bool // only the motion's author can
 	Thread    *threadView
 }
@@ -51,7 +52,7 @@ type amendmentPage struct {
 func (p amendmentPage) Seen() string { return kit.FormatVersion(p.Version) }
 
 func showAmendment(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	a, err := api.AmendmentRoute.Answer(pr, api.IDRequest{ID: r.PathValue("amendment")})
+	a, err := decideapi.AmendmentRoute.Answer(pr, api.IDRequest{ID: r.PathValue("amendment")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -62,7 +63,7 @@ func showAmendment(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // changedSentences returns the sentences that an amendment changes.
-func changedSentences(a api.Amendment) []shared.Excerpt {
+func changedSentences(a decideapi.Amendment) []shared.Excerpt {
 	var pieces []document.Piece
 	for _, part := range a.Changes {
 		switch part.Kind {
@@ -79,7 +80,7 @@ func changedSentences(a api.Amendment) []shared.Excerpt {
 
 // acceptAmendment accepts the version that the page showed, and no other.
 func acceptAmendment(v *kit.Request) (string, error) {
-	a, err := kit.Call(v, api.AmendmentRoute, api.IDRequest{ID: v.PathValue("amendment")})
+	a, err := kit.Call(v, decideapi.AmendmentRoute, api.IDRequest{ID: v.PathValue("amendment")})
 	if err != nil {
 		return "", err
 	}

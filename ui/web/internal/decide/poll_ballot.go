@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/tally"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -22,7 +23,7 @@ const (
 
 // ballotRow is one option on a ballot.
 type ballotRow struct {
-	api.PollOption
+	decideapi.PollOption
 	Field  string
 	Choice string // the value that approves the option
 	Mark   string // what the voter typed or last cast, or ""
@@ -89,8 +90,8 @@ func (d decisionPage) Places() (places []string) {
 func (d decisionPage) NeedsReason() bool { return allowsBlocking(d.Result) }
 
 // allowsBlocking reports whether one of a vote's answers is an objection, a block or a veto.
-func allowsBlocking(r api.Result) bool {
-	blocks := func(o api.OptionTotal) bool { return o.Stance == string(tally.Blocking) }
+func allowsBlocking(r decideapi.Result) bool {
+	blocks := func(o decideapi.OptionTotal) bool { return o.Stance == string(tally.Blocking) }
 	return slices.ContainsFunc(r.Options, blocks)
 }
 
@@ -140,10 +141,10 @@ func castBallot(v *kit.Request) (string, error) {
 // downloadBallots downloads the ballots of a ranked poll or an election as a BLT file.
 func downloadBallots(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	id := api.IDRequest{ID: r.PathValue("id")}
-	p, err := api.ProposalRoute.Answer(pr, id)
+	p, err := decideapi.ProposalRoute.Answer(pr, id)
 	if err != nil {
 		return kit.Page{}, err
 	}
-	file, err := api.BallotFileRoute.Answer(pr, id)
+	file, err := decideapi.BallotFileRoute.Answer(pr, id)
 	return kit.Page{Download: &kit.Download{Name: "ballots-" + p.ID.Short() + ".blt", Body: []byte(file.BLT)}}, err
 }

@@ -14,6 +14,7 @@ import (
 	"coop/node/service"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -92,8 +93,8 @@ func pollFields(v *kit.Request) []kit.Field {
 
 // optionEffectKinds returns the effects that the pages offer for the options of a type of poll. Restoring access is
 // left out, because only a proposal of its own shows the verification code.
-func optionEffectKinds(pr *api.Presenter, t tally.Type) []api.EffectKind {
-	return slices.DeleteFunc(pr.EffectKinds(), func(k api.EffectKind) bool {
+func optionEffectKinds(pr *api.Presenter, t tally.Type) []decideapi.EffectKind {
+	return slices.DeleteFunc(decideapi.EffectKinds(pr), func(k decideapi.EffectKind) bool {
 		return k.Group == nil || k.Kind == proposal.EffectRecover || k.Kind == proposal.EffectRules ||
 			!proposal.MayCarry(t, k.Kind)
 	})
@@ -101,11 +102,11 @@ func optionEffectKinds(pr *api.Presenter, t tally.Type) []api.EffectKind {
 
 // fillChangeForm builds the form for the kind of change that was chosen in the preview.
 func (p *newPollPage) fillChangeForm(pr *api.Presenter, r *kit.Request) error {
-	i := slices.IndexFunc(p.Kinds, func(k api.EffectKind) bool { return k.Kind == r.Typed(kindField) })
+	i := slices.IndexFunc(p.Kinds, func(k decideapi.EffectKind) bool { return k.Kind == r.Typed(kindField) })
 	if i < 0 {
 		return reason.New("request/field", kindField)
 	}
-	p.Kind, p.Title, p.Fields = p.Kinds[i].Kind, p.Kinds[i].Title, pr.EffectForm(p.Kinds[i].Kind, nil)
+	p.Kind, p.Title, p.Fields = p.Kinds[i].Kind, p.Kinds[i].Title, decideapi.EffectForm(pr, p.Kinds[i].Kind, nil)
 	for i := range p.Fields {
 		p.Fields[i].Name = effectPrefix + p.Fields[i].Name
 	}
@@ -132,7 +133,7 @@ type addedChange struct{ Value, Option, Title string }
 func (p *newPollPage) fillAddedChanges(pr *api.Presenter, r *kit.Request) {
 	changes, _ := postedChanges(r) // the action has reported the error
 	for i, c := range changes {
-		if k := slices.IndexFunc(p.Kinds, func(k api.EffectKind) bool { return k.Kind == c.Kind }); k >= 0 {
+		if k := slices.IndexFunc(p.Kinds, func(k decideapi.EffectKind) bool { return k.Kind == c.Kind }); k >= 0 {
 			added := addedChange{r.PostForm[changeField][i], optionName(pr, c.Option), p.Kinds[k].Title.Text}
 			p.Added = append(p.Added, added)
 		}

@@ -3,18 +3,19 @@ package decide
 import (
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
 func showDiscussions(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	page := api.Page{After: r.Query("after"), Limit: proposalsPerPage}
-	all, err := api.DiscussionsRoute.Answer(pr, api.DiscussionsRequest{Page: page})
+	all, err := decideapi.DiscussionsRoute.Answer(pr, decideapi.DiscussionsRequest{Page: page})
 	return kit.Page{Template: "poll-discussions", Title: "Discussions", Data: all, Live: "discussions"}, err
 }
 
 // discussionPage shows a discussion's opening text beside its thread.
 type discussionPage struct {
-	api.Discussion
+	decideapi.Discussion
 	Thread  *threadView
 	Carried bool // whether its text became that of the first vote
 }
@@ -30,7 +31,7 @@ func (d discussionPage) CurrentRounds() []*round {
 }
 
 func showDiscussion(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	discussion, err := api.DiscussionRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	discussion, err := decideapi.DiscussionRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}

@@ -6,13 +6,14 @@ import (
 	"coop/node/command"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // managePage lets an author change an open poll, and anyone save it as a template.
 type managePage struct {
-	api.Proposal
+	decideapi.Proposal
 	Candidates []api.Who // who could be added, if the options are people
 	OfPeople   bool
 	MayRetitle bool
@@ -20,7 +21,7 @@ type managePage struct {
 
 func showManagement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var p managePage
-	if p.Proposal, _, err = pr.AbridgedProposal(api.IDRequest{ID: r.PathValue("id")}, 0); err != nil {
+	if p.Proposal, _, err = decideapi.AbridgedProposal(pr, api.IDRequest{ID: r.PathValue("id")}, 0); err != nil {
 		return out, err
 	}
 	stored, _ := pr.State.Proposals.Proposals.Get(p.ID)
@@ -28,7 +29,7 @@ func showManagement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 	if p.OfPeople = p.Mine != nil && p.Mine.AddOption && p.Poll.Options[0].Person != nil; p.OfPeople {
 		p.Candidates, err = shared.FullMembers(pr)
 		p.Candidates = slices.DeleteFunc(p.Candidates, func(who api.Who) bool {
-			stands := func(o api.PollOption) bool { return o.Person != nil && o.Person.ID == who.ID }
+			stands := func(o decideapi.PollOption) bool { return o.Person != nil && o.Person.ID == who.ID }
 			return slices.ContainsFunc(p.Poll.Options, stands)
 		})
 	}

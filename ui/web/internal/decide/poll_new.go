@@ -9,6 +9,7 @@ import (
 	"coop/crdt/rules/tally"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -18,15 +19,16 @@ type newPollPage struct {
 	proposePage
 	Purpose *pollPurpose
 
-	Meetings []api.MeetingSummary // those that a poll can still be part of
-	Slots    []timeSlot           // the rows of a time poll's form
-	Members  []api.Who            // the possible candidates
-	Role     api.Role             // the role that the link to the form names, if any
+	Meetings []decideapi.MeetingSummary // those that a poll can still be part of
+	Slots    []timeSlot                 // the rows of a time poll's form
+	Members  []api.Who                  // the possible candidates
+	Role     decideapi.Role             // the role that the link to the form names, if any
 	Command  decide.OpenProposal
 
-	Kinds              []api.EffectKind // the changes that an option can have
-	Added              []addedChange    // those that the options have
-	Target, TargetName string           // the key and the name of the option that is getting one; see poll_changes.go
+	Kinds []decideapi.EffectKind // the changes that an option can have
+	Added []addedChange          // those that the options have
+	// the key and the name of the option that is getting one; see poll_changes.go
+	Target, TargetName string
 }
 
 // timeSlot is one row of a time poll's form, as it was typed.
@@ -72,9 +74,9 @@ func (p *newPollPage) fillForm(pr *api.Presenter, r *kit.Request) (err error) {
 	if p.Purpose.Name == "elect" {
 		p.Members, err = shared.FullMembers(pr)
 	}
-	roles, rolesErr := api.RolesRoute.Answer(pr, api.Nothing{})
+	roles, rolesErr := decideapi.RolesRoute.Answer(pr, api.Nothing{})
 	p.Role.Name = r.Query("role")
-	if i := slices.IndexFunc(roles.Roles, func(role api.Role) bool { return role.Name == p.Role.Name }); i >= 0 {
+	if i := slices.IndexFunc(roles.Roles, func(role decideapi.Role) bool { return role.Name == p.Role.Name }); i >= 0 {
 		p.Role = roles.Roles[i]
 	}
 	var meetingsErr error
@@ -83,9 +85,9 @@ func (p *newPollPage) fillForm(pr *api.Presenter, r *kit.Request) (err error) {
 }
 
 // openMeetings returns the meetings that polls and proxies can still name.
-func openMeetings(pr *api.Presenter) ([]api.MeetingSummary, error) {
-	all, err := api.MeetingsRoute.Answer(pr, api.MeetingsRequest{})
-	over := func(m api.MeetingSummary) bool { return !pr.State.Proposals.Meetings.Has(m.ID) }
+func openMeetings(pr *api.Presenter) ([]decideapi.MeetingSummary, error) {
+	all, err := decideapi.MeetingsRoute.Answer(pr, decideapi.MeetingsRequest{})
+	over := func(m decideapi.MeetingSummary) bool { return !pr.State.Proposals.Meetings.Has(m.ID) }
 	return slices.DeleteFunc(all.Meetings, over), err
 }
 
@@ -93,7 +95,7 @@ func (p *newPollPage) fillPollPreview(pr *api.Presenter, r *kit.Request) (err er
 	if p.Command, err = pollCommand(r); err != nil {
 		return err
 	}
-	opening, err := pr.Opening(p.Command)
+	opening, err := decideapi.PresentOpening(pr, p.Command)
 	p.Opening, p.DraftChanged = &opening, r.Typed("do") == "open"
 	p.Typed = pollFields(r)
 	return err

@@ -7,6 +7,7 @@ import (
 
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -14,11 +15,11 @@ import (
 // proxiesPage lists the proxies in force, and lets the user give one. The query parameters "proposal" and "meeting"
 // suggest a limit for it.
 type proxiesPage struct {
-	api.ProxiesResponse
-	Holders  []api.Who            // the members who can hold the user's proxy
-	Open     []api.Proposal       // the open proposals in which proxies count
-	Meetings []api.MeetingSummary // the meetings that are not over
-	Scope    string               // the suggested value of the field "scope"
+	decideapi.ProxiesResponse
+	Holders  []api.Who                  // the members who can hold the user's proxy
+	Open     []decideapi.Proposal       // the open proposals in which proxies count
+	Meetings []decideapi.MeetingSummary // the meetings that are not over
+	Scope    string                     // the suggested value of the field "scope"
 }
 
 // The value of the field "scope" is empty, or one of these prefixes and an ID.
@@ -31,13 +32,13 @@ func showProxies(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	var meetingsErr error
 	d.Meetings, meetingsErr = openMeetings(pr)
-	all, err := api.ProxiesRoute.Answer(pr, api.Nothing{})
+	all, err := decideapi.ProxiesRoute.Answer(pr, api.Nothing{})
 	members, membersErr := shared.FullMembers(pr)
-	open, openErr := api.ProposalsRoute.Answer(pr,
-		api.ProposalsRequest{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
+	open, openErr := decideapi.ProposalsRoute.Answer(pr,
+		decideapi.ProposalsRequest{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
 	d.ProxiesResponse = all
 	d.Holders = slices.DeleteFunc(members, func(w api.Who) bool { return w.ID == pr.Me.ID })
-	noProxies := func(p api.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 }
+	noProxies := func(p decideapi.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 }
 	d.Open = slices.DeleteFunc(open.Proposals, noProxies)
 	out := kit.Page{Template: "proxy", Title: "Proxies", Data: d, Live: "mine proxies"}
 	return out, cmp.Or(err, meetingsErr, membersErr, openErr)

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"coop/crdt/rules/tally"
-	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -21,17 +21,17 @@ var stanceClasses = map[tally.Stance]string{
 }
 
 // isSimple reports whether a result is that of a yes/no vote, whose options have no labels.
-func isSimple(r api.Result) bool { return len(r.Options) == 0 || r.Options[0].Label == "" }
+func isSimple(r decideapi.Result) bool { return len(r.Options) == 0 || r.Options[0].Label == "" }
 
 // IsSimple reports whether the proposal is a yes/no vote.
 func (d decisionPage) IsSimple() bool { return isSimple(d.Result) }
 
 // answersOf returns the fixed answers of a poll, from the most to the least favourable.
-func answersOf(r api.Result) []api.OptionTotal {
+func answersOf(r decideapi.Result) []decideapi.OptionTotal {
 	all := slices.Clone(r.Options)
 	if !isSimple(r) {
 		slices.Reverse(all)
-		slices.SortStableFunc(all, func(a, b api.OptionTotal) int {
+		slices.SortStableFunc(all, func(a, b decideapi.OptionTotal) int {
 			return slices.Index(stances, tally.Stance(a.Stance)) - slices.Index(stances, tally.Stance(b.Stance))
 		})
 	}
@@ -39,7 +39,7 @@ func answersOf(r api.Result) []api.OptionTotal {
 }
 
 // Answers returns the fixed answers in the order of the ballot.
-func (d decisionPage) Answers() []api.OptionTotal { return answersOf(d.Result) }
+func (d decisionPage) Answers() []decideapi.OptionTotal { return answersOf(d.Result) }
 
 // barPart is a part of a bar, with its CSS class.
 type barPart struct {
@@ -77,7 +77,7 @@ func drawDots(class string, n int) template.HTML {
 
 // resultRow is one option in the table of a result.
 type resultRow struct {
-	api.OptionTotal
+	decideapi.OptionTotal
 	Leads   bool // whether it won, or would win if voting ended now
 	Picture template.HTML
 }
@@ -149,8 +149,8 @@ func (d decisionPage) OptionLabels(numbers []int) template.HTML {
 }
 
 // Availability returns a voter's answer for each date of a time poll. It is nil for a date that was added later.
-func (d decisionPage) Availability(vote api.Vote) []*api.Answer {
-	answers := make([]*api.Answer, len(d.Poll.Options))
+func (d decisionPage) Availability(vote decideapi.Vote) []*decideapi.Answer {
+	answers := make([]*decideapi.Answer, len(d.Poll.Options))
 	for i, mark := range vote.Ballot.Marks {
 		answers[i] = &d.Poll.Answers[mark]
 	}
@@ -183,7 +183,7 @@ func (d decisionPage) Duels() (all []duel) {
 
 // electionStage is one stage of an election's count.
 type electionStage struct {
-	api.CountStage
+	decideapi.CountStage
 	Rows    []stageRow // the candidates who are elected or still in the count
 	NotUsed string     // the votes that could not be transferred, or ""
 }
@@ -235,9 +235,11 @@ func (d decisionPage) Stages(f kit.Frame) (stages []electionStage) {
 }
 
 // ChangesByOption returns the options that change something if they win.
-func (d decisionPage) ChangesByOption() []api.PollOption {
+func (d decisionPage) ChangesByOption() []decideapi.PollOption {
 	if d.Poll == nil || d.Status == "passed" {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(d.Poll.Options), func(o api.PollOption) bool { return o.Effects == nil })
+	return slices.DeleteFunc(slices.Clone(d.Poll.Options), func(o decideapi.PollOption) bool {
+		return o.Effects == nil
+	})
 }

@@ -6,11 +6,12 @@ import (
 
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
 // usualSeats returns how many seats an election to a role fills unless its author says otherwise.
-func usualSeats(role api.Role) int {
+func usualSeats(role decideapi.Role) int {
 	if role.Mandate != nil {
 		return role.Mandate.Seats
 	}
@@ -19,7 +20,7 @@ func usualSeats(role api.Role) int {
 
 // severalSeats returns the [usualSeats] of the roles that have more than one, by name.
 func severalSeats(pr *api.Presenter) map[string]int {
-	all, _ := api.RolesRoute.Answer(pr, api.Nothing{}) // it cannot fail
+	all, _ := decideapi.RolesRoute.Answer(pr, api.Nothing{}) // it cannot fail
 	seats := map[string]int{}
 	for _, role := range all.Roles {
 		if n := usualSeats(role); n > 1 {
@@ -34,7 +35,7 @@ func postedSeats(v *kit.Request) (int, error) {
 	if seats, err := v.OptionalNumber("seats"); seats > 0 || err != nil {
 		return seats, err
 	}
-	all, err := kit.Call(v, api.RolesRoute, api.Nothing{})
+	all, err := kit.Call(v, decideapi.RolesRoute, api.Nothing{})
 	for _, role := range all.Roles {
 		if strings.EqualFold(role.Name, v.Typed("role")) {
 			return max(1, usualSeats(role)-len(postedStay(v, role.Name))), nil
@@ -44,8 +45,8 @@ func postedSeats(v *kit.Request) (int, error) {
 }
 
 // sharedRoles returns the roles that have holders and several seats, of which an election can fill some.
-func sharedRoles(pr *api.Presenter) (shared []api.Role) {
-	all, _ := api.RolesRoute.Answer(pr, api.Nothing{})
+func sharedRoles(pr *api.Presenter) (shared []decideapi.Role) {
+	all, _ := decideapi.RolesRoute.Answer(pr, api.Nothing{})
 	for _, role := range all.Roles {
 		if len(role.Holders) > 0 && max(role.Seats, len(role.Holders)) > 1 {
 			shared = append(shared, role)

@@ -5,16 +5,17 @@ import (
 
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // includeAddedVotes counts the [coop/node/service/decide.AddedVotes] of p like any others, and asks the user if theirs
 // is missing. It reports whether the pages still show p as open.
-func includeAddedVotes(pr *api.Presenter, p *api.Proposal) (stillOpen bool) {
+func includeAddedVotes(pr *api.Presenter, p *decideapi.Proposal) (stillOpen bool) {
 	added, missing := decide.AddedVotes(pr.View, p.ID)
 	r := &p.Result
 	r.Cast, r.Outstanding = r.Cast+len(added), r.Outstanding-len(added)
 	for _, vote := range added {
-		i := slices.IndexFunc(r.Options, func(o api.OptionTotal) bool { return o.Name == string(vote.Option) })
+		i := slices.IndexFunc(r.Options, func(o decideapi.OptionTotal) bool { return o.Name == string(vote.Option) })
 		r.Options[i].Votes++
 		if !pr.State.InLog(vote.ID) {
 			r.Options[i].Pending++
@@ -35,9 +36,10 @@ func includeAddedVotes(pr *api.Presenter, p *api.Proposal) (stillOpen bool) {
 }
 
 // settledPolls returns the polls whose result is certain, and to which members can still add their votes.
-func settledPolls(pr *api.Presenter) (polls []api.Proposal) {
+func settledPolls(pr *api.Presenter) (polls []decideapi.Proposal) {
 	for _, row := range decide.SettledPolls(pr.View) {
-		if p, err := pr.ProposalTotals(api.IDRequest{ID: row.ID.String()}); err == nil && includeAddedVotes(pr, &p) {
+		p, err := decideapi.ProposalTotals(pr, api.IDRequest{ID: row.ID.String()})
+		if err == nil && includeAddedVotes(pr, &p) {
 			polls = append(polls, p)
 		}
 	}

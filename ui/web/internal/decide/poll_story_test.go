@@ -16,6 +16,7 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -107,9 +108,9 @@ func TestWorkerCoopGetsFromDraftToMinutes(t *testing.T) {
 	w.holdMeeting(meeting)
 }
 
-func (w workerCoop) proposal(at string) api.Proposal {
-	return nodetest.Ask(w.ana.House, func(v *view.View) api.Proposal {
-		p, err := api.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: strings.TrimPrefix(at, "/decisions/")})
+func (w workerCoop) proposal(at string) decideapi.Proposal {
+	return nodetest.Ask(w.ana.House, func(v *view.View) decideapi.Proposal {
+		p, err := decideapi.ProposalRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: strings.TrimPrefix(at, "/decisions/")})
 		if err != nil {
 			w.t.Error(err)
 		}

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -14,12 +15,12 @@ import (
 const templatesPath = "/poll-templates"
 
 func showPollTemplates(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	all, err := api.PollTemplatesRoute.Answer(pr, api.Nothing{})
+	all, err := decideapi.PollTemplatesRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "poll-templates", Title: "Poll templates", Data: all}, err
 }
 
 func downloadPollTemplate(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	t, err := api.PollTemplateRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	t, err := decideapi.PollTemplateRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Download: &kit.Download{Name: "template-" + t.ID.Short() + ".json", Body: t.File()}}, err
 }
 
@@ -29,12 +30,12 @@ func savePollTemplate(v *kit.Request) (string, error) {
 }
 
 func importPollTemplate(v *kit.Request) (string, error) {
-	limit := func([]byte) (int64, error) { return api.MaxTemplateBytes, reason.New("template/file") }
+	limit := func([]byte) (int64, error) { return decideapi.MaxTemplateBytes, reason.New("template/file") }
 	file, err := shared.PostedImportFile(v, limit)
 	if err != nil {
 		return "", err
 	}
-	cmd, err := api.ReadPollTemplate(file, v.Typed("encoding"))
+	cmd, err := decideapi.ReadPollTemplate(file, v.Typed("encoding"))
 	if shared.AsksEncoding(v, err) {
 		v.PostForm.Set("packed", kit.PackFile(file))
 	}
@@ -49,7 +50,7 @@ func (p *newPollPage) fillPresets(pr *api.Presenter) error {
 	if !p.query.Has("template") {
 		return nil
 	}
-	t, err := api.PollTemplateRoute.Answer(pr, api.IDRequest{ID: p.query.Get("template")})
+	t, err := decideapi.PollTemplateRoute.Answer(pr, api.IDRequest{ID: p.query.Get("template")})
 	p.presets = map[string]string{"title": t.Title, "text": t.Text, "options": strings.Join(t.Options, "\n")}
 	for name, n := range map[string]int{"seats": t.Seats, "top": t.Top, "days": t.Days} {
 		if n > 0 {

@@ -11,7 +11,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/node/service/people"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -59,7 +59,7 @@ func TestPagesLinkToVerifiableRecords(t *testing.T) {
 
 	page := a.Get("/records/" + quiet)
 	webtest.WantText(t, page, "Download audit file")
-	out, err := api.Audit([]byte(a.Get("/records/" + quiet + "/proof")))
+	out, err := allapi.Audit([]byte(a.Get("/records/" + quiet + "/proof")))
 	if err != nil || out.Record == nil || out.Record.ID.String() != quiet || !strings.Contains(out.Record.Says.Text, "voted yes") {
 		t.Errorf("the proof of a vote shows %+v, %v", out.Record, err)
 	}

@@ -8,6 +8,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -20,24 +21,24 @@ const (
 )
 
 func showSecrecy(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	d, err := api.TrusteesRoute.Answer(pr, api.Nothing{})
+	d, err := decideapi.TrusteesRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "secret-ballots", Title: "Secret ballots", Live: "trustees", Data: d}, err
 }
 
 // secretBallotPage is the form for one voter's secret ballot.
 type secretBallotPage struct {
 	decisionPage
-	Ballot api.SecretBallot
+	Ballot decideapi.SecretBallot
 }
 
 func showSecretBallot(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	p, err := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
 	d, voter := secretBallotPage{decisionPage: decisionPage{Proposal: p}}, r.Query("for")
 	if p.Secret != nil {
-		wanted := func(b api.SecretBallot) bool { return b.Voter.ID.String() == cmp.Or(voter, pr.Me.ID.String()) }
+		wanted := func(b decideapi.SecretBallot) bool { return b.Voter.ID.String() == cmp.Or(voter, pr.Me.ID.String()) }
 		if i := slices.IndexFunc(p.Secret.Ballots, wanted); i >= 0 {
 			d.Ballot = p.Secret.Ballots[i]
 		}

@@ -16,6 +16,7 @@ import (
 	"coop/node/service/decide"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -54,7 +55,7 @@ func (c secretCoop) start(purpose string, fields ...string) string {
 	return at
 }
 
-func (c secretCoop) proposal(at string) api.Proposal {
+func (c secretCoop) proposal(at string) decideapi.Proposal {
 	return workerCoop{t: c.t, ana: c.ana}.proposal(at)
 }
 

@@ -10,6 +10,8 @@ import (
 	"coop/node/thread"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/shared"
 )
 
@@ -45,7 +47,7 @@ type startEntry struct {
 
 // draftEntry is the start of a draft that was not created together with a vote.
 type draftEntry struct {
-	api.Draft
+	decideapi.Draft
 	Time time.Time
 	Link *api.Comment // the comment that links it to the thread, or nil
 }
@@ -92,11 +94,13 @@ func (t *threadView) addComments(pr *api.Presenter, found thread.Thread) map[rec
 	for id, link := range found.Links {
 		omitted[link.Forward] = true
 		omitted[link.Back] = true
-		if c, err := api.CommentRoute.Answer(pr, api.IDRequest{ID: link.Forward.String()}); err == nil {
+		if c, err := marketapi.CommentRoute.Answer(pr, api.IDRequest{ID: link.Forward.String()}); err == nil {
 			links[id] = &c
 		}
 	}
-	comments := slices.DeleteFunc(pr.CommentsOn(subjects...), func(c api.Comment) bool { return omitted[c.ID] })
+	comments := slices.DeleteFunc(decideapi.CommentsOn(pr, subjects...), func(c api.Comment) bool {
+		return omitted[c.ID]
+	})
 	comments = slices.DeleteFunc(comments, func(c api.Comment) bool { return t.addStart(pr, c) })
 	for _, c := range shared.GroupComments(comments) {
 		t.Entries = append(t.Entries, threadEntry{Comment: &c, at: momentOf(pr, c.ID)})
@@ -132,7 +136,7 @@ func (t *threadView) addDraft(pr *api.Presenter, id record.ID, link *api.Comment
 	if slices.ContainsFunc(t.Rounds, func(r *round) bool { return r.created(pr, id) }) {
 		return
 	}
-	draft, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()})
+	draft, err := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: id.String()})
 	if err != nil {
 		return
 	}

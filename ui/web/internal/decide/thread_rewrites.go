@@ -8,6 +8,8 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/shared"
 )
 
@@ -40,7 +42,7 @@ func (t *threadView) addRewrites(pr *api.Presenter) {
 				t.addRewrite(pr, r, text, version)
 			}
 		} else if r.Failed() {
-			if now, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: r.TextID.String()}); err == nil {
+			if now, err := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: r.TextID.String()}); err == nil {
 				t.addRewrite(pr, r, now.Text, now.Version)
 			}
 		}
@@ -75,7 +77,7 @@ func (t *threadView) addRewrite(pr *api.Presenter, r *round, text string, versio
 	if happenedBefore(pr, entry.at, r.start()) { // the editor had not seen the vote, whose text lacks the edit
 		entry.at = r.start()
 	}
-	out.By = pr.People(editors)
+	out.By = peopleapi.People(pr, editors)
 	all := shared.CompareTexts(r.Text, text)
 	out.Excerpts = all[:min(len(all), maxRewriteExcerpts)]
 	out.More = len(all) - len(out.Excerpts)

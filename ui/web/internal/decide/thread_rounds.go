@@ -9,19 +9,21 @@ import (
 	"coop/crdt/rules/tally"
 	"coop/node/thread"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // round is one vote of a thread.
 type round struct {
-	api.Proposal              // without the list of votes
-	Number       int          // its place among the thread's votes, from 1
-	Only         bool         // whether the thread has no other vote
-	NewTitle     bool         // whether its title differs from that of the vote before
-	Objections   []objection  // oldest first
-	MayAmend     bool         // whether the user can propose an amendment
-	Link         *api.Comment // the comment that links it to the thread, or nil
+	decideapi.Proposal              // without the list of votes
+	Number             int          // its place among the thread's votes, from 1
+	Only               bool         // whether the thread has no other vote
+	NewTitle           bool         // whether its title differs from that of the vote before
+	Objections         []objection  // oldest first
+	MayAmend           bool         // whether the user can propose an amendment
+	Link               *api.Comment // the comment that links it to the thread, or nil
 
 	stillOpen bool // see [includeAddedVotes]
 	stored    proposal.Proposal
@@ -39,7 +41,7 @@ type objection struct {
 
 // amendmentEntry is an amendment with the sentences that it changes.
 type amendmentEntry struct {
-	api.Amendment
+	decideapi.Amendment
 	Excerpts []shared.Excerpt
 	Anchor   bool // whether links to the amendments of the page's vote lead here
 }
@@ -64,7 +66,7 @@ func newRound(pr *api.Presenter, id record.ID) *round {
 	s := pr.State.Proposals
 	r := &round{poll: s.PollOf(id)}
 	r.stored, _ = s.Proposals.Get(id)
-	r.Proposal, _ = pr.ProposalTotals(api.IDRequest{ID: id.String()}) // it exists
+	r.Proposal, _ = decideapi.ProposalTotals(pr, api.IDRequest{ID: id.String()}) // it exists
 	r.stillOpen = includeAddedVotes(pr, &r.Proposal)
 	r.MayAmend = s.Amendable(r.stored) == nil && slices.Contains(r.stored.Voters, pr.Me.ID)
 	if allowsBlocking(r.Result) && !r.poll.Procedure.InRoom {
@@ -85,7 +87,7 @@ func findObjections(pr *api.Presenter, p proposal.Proposal, poll proposal.Poll) 
 			}
 			if poll.Type.Stance(s.MarkingOf(vote).Marks) == tally.Blocking {
 				all = append(all, objection{
-					ID: vote.ID, By: pr.People([]record.ID{voter})[0], Reason: vote.Reason, Changed: changed,
+					ID: vote.ID, By: peopleapi.People(pr, []record.ID{voter})[0], Reason: vote.Reason, Changed: changed,
 					Pending: !pr.State.InLog(vote.ID),
 				})
 				break

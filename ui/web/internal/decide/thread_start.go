@@ -8,15 +8,16 @@ import (
 	"coop/crdt/record"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // threadStart holds the values that the form for a proposal takes from the thread that it continues.
 type threadStart struct {
-	Discussion *api.Discussion // the discussion that is put to a vote, or nil
-	Carried    bool            // whether the form starts with that discussion's text
-	Earlier    *round          // the vote that is repeated, or nil
-	Open       []*round        // the thread's votes that have not ended
-	Replaced   *round          // the vote whose text has taken the place of the chosen draft, or nil
+	Discussion *decideapi.Discussion // the discussion that is put to a vote, or nil
+	Carried    bool                  // whether the form starts with that discussion's text
+	Earlier    *round                // the vote that is repeated, or nil
+	Open       []*round              // the thread's votes that have not ended
+	Replaced   *round                // the vote whose text has taken the place of the chosen draft, or nil
 }
 
 // continuedItem returns the ID of the discussion or the vote that the address of a form names, or "".
@@ -29,7 +30,7 @@ func (p *proposePage) fillThread(pr *api.Presenter) error {
 	presets := map[string]string{}
 	from := p.Draft.ID
 	if id := p.query.Get("discussion"); id != "" {
-		discussion, err := api.DiscussionRoute.Answer(pr, api.IDRequest{ID: id})
+		discussion, err := decideapi.DiscussionRoute.Answer(pr, api.IDRequest{ID: id})
 		if err != nil {
 			return err
 		}
@@ -78,7 +79,7 @@ func (p *proposePage) fillThread(pr *api.Presenter) error {
 
 // offerDraft adds the chosen draft to those that the form offers. The list leaves out drafts that had a vote.
 func (p *proposePage) offerDraft() {
-	if !slices.ContainsFunc(p.Drafts, func(d api.Draft) bool { return d.ID == p.Draft.ID }) {
+	if !slices.ContainsFunc(p.Drafts, func(d decideapi.Draft) bool { return d.ID == p.Draft.ID }) {
 		p.Drafts = append(p.Drafts, p.Draft)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -34,7 +35,7 @@ type writing struct {
 
 // newWriting prepares the text of a draft for reading, or for editing if the address has the parameter "edit". The
 // page must accept [saveText] as its default action.
-func newWriting(pr *api.Presenter, r *kit.Request, draft api.Draft) (writing, error) {
+func newWriting(pr *api.Presenter, r *kit.Request, draft decideapi.Draft) (writing, error) {
 	w := writing{
 		Mode: modeRead, Draft: draft.ID, Text: draft.Text, Apart: draft.Apart, Back: r.URL.Path,
 		Typed: draft.Text, Base: kit.FormatVersion(draft.Version),
@@ -58,7 +59,7 @@ func newWriting(pr *api.Presenter, r *kit.Request, draft api.Draft) (writing, er
 	if !isMinutes {
 		return w, nil
 	}
-	meeting, err := pr.MeetingOutline(api.IDRequest{ID: id.String()})
+	meeting, err := decideapi.MeetingOutline(pr, api.IDRequest{ID: id.String()})
 	w.Back = "/meetings/" + id.String()
 	if meeting.Status == "signed" {
 		w.Mode = modeSigned
@@ -81,7 +82,7 @@ func saveText(v *kit.Request) (string, error) {
 	if err = kit.IgnoreUnchanged(err); err != nil {
 		return "", err
 	}
-	now, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: id})
+	now, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: id})
 	if err == nil && now.Text != typed {
 		return kit.ShowAgain, nil
 	}

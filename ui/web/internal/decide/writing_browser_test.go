@@ -22,6 +22,7 @@ import (
 	"coop/node/store"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -31,7 +32,7 @@ var undo = chromedp.KeyEvent("z", chromedp.KeyModifiers(kb.ModifierCtrl))
 // readersText returns what a node's readers see of a draft.
 func readersText(h *nodetest.House, draft string) string {
 	return nodetest.Ask(h, func(v *view.View) string {
-		out, _ := api.DraftRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: draft})
+		out, _ := decideapi.DraftRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: draft})
 		return out.Text
 	})
 }

@@ -13,6 +13,8 @@ import (
 	"coop/node"
 	"coop/node/live"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -107,7 +109,7 @@ func runEditorAction(v *kit.Request) (answer editorAnswer, err error) {
 	case "close":
 		hub.Close(q.Writer)
 	case "unlock":
-		_, err = kit.Call(v, api.UnlockRoute, api.UnlockRequest{Passphrase: q.Passphrase})
+		_, err = kit.Call(v, computerapi.UnlockRoute, computerapi.UnlockRequest{Passphrase: q.Passphrase})
 	case "unsynced":
 		v.Backend.Node.AcceptUnsynced()
 	default:
@@ -118,7 +120,7 @@ func runEditorAction(v *kit.Request) (answer editorAnswer, err error) {
 
 // findDraft returns the ID of a draft that the user's pages may show.
 func findDraft(v *kit.Request, name string) (record.ID, error) {
-	draft, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: name})
+	draft, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: name})
 	return draft.ID, err
 }
 

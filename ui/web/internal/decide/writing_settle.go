@@ -4,6 +4,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -13,7 +14,7 @@ import (
 // settleDraft settles a draft of which the user has seen a version, or none. If its readers see a conflict, it leaves
 // the refusal to the command, which quotes the wordings.
 func settleDraft(v *kit.Request, name string, seen []record.ID) error {
-	draft, err := kit.Call(v, api.DraftRoute, api.IDRequest{ID: name})
+	draft, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: name})
 	if err != nil {
 		return err
 	}
@@ -34,10 +35,10 @@ func settleProposedDraft(v *kit.Request) error {
 
 // settleMinutes settles the minutes of the meeting in the path.
 func settleMinutes(v *kit.Request, seen []record.ID) error {
-	var meeting api.Meeting
+	var meeting decideapi.Meeting
 	hasDraft := false
 	err := v.ReadView(func(pr *api.Presenter) (err error) {
-		meeting, err = pr.MeetingOutline(api.IDRequest{ID: v.PathValue("id")})
+		meeting, err = decideapi.MeetingOutline(pr, api.IDRequest{ID: v.PathValue("id")})
 		hasDraft = pr.State.Texts.Has(meeting.Draft)
 		return err
 	})

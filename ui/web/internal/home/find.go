@@ -8,6 +8,11 @@ import (
 	"coop/crdt/rules/shelf"
 	"coop/node/service"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -18,21 +23,21 @@ type searchPage struct {
 	Search     string
 	Corrected  string         // the spelling that was searched because the typed one found nothing
 	Incomplete *api.Localized // set if records are still arriving
-	Offers     api.ListingsResponse
-	People     api.MembersResponse
-	Decisions  api.ProposalsResponse
-	Meetings   api.MeetingsResponse
-	Invoices   api.InvoicesResponse
-	Entries    api.BookEntriesResponse
-	Hours      api.HoursResponse
+	Offers     marketapi.ListingsResponse
+	People     peopleapi.MembersResponse
+	Decisions  decideapi.ProposalsResponse
+	Meetings   decideapi.MeetingsResponse
+	Invoices   booksapi.InvoicesResponse
+	Entries    booksapi.BookEntriesResponse
+	Hours      ordersapi.HoursResponse
 	Items      []*api.Item // those that have no section of their own
 
-	Attachments api.AttachmentsResponse
+	Attachments booksapi.AttachmentsResponse
 
-	Articles     []api.ArticleHit
+	Articles     []ordersapi.ArticleHit
 	MoreArticles bool
 	ShopItems    []shelf.Item
-	Drafts       api.DraftsResponse
+	Drafts       decideapi.DraftsResponse
 
 	Help []help.Hit
 }
@@ -72,37 +77,40 @@ func (p searchPage) HasResults() bool {
 
 func (p *searchPage) search(pr *api.Presenter, r *kit.Request, words string) (err error) {
 	page := api.Page{Limit: maxResultsPerKind}
-	newest := api.ListingsRequest{Search: words, Sort: api.SortNewest, Page: page}
-	if p.Offers, err = api.ListingsRoute.Answer(pr, newest); err != nil {
+	newest := marketapi.ListingsRequest{Search: words, Sort: marketapi.SortNewest, Page: page}
+	if p.Offers, err = marketapi.ListingsRoute.Answer(pr, newest); err != nil {
 		return err
 	}
-	p.People, err = api.MembersRoute.Answer(pr, api.MembersRequest{Search: words, Gone: true, Page: page})
+	p.People, err = peopleapi.MembersRoute.Answer(pr, peopleapi.MembersRequest{Search: words, Gone: true, Page: page})
 	if err != nil {
 		return err
 	}
-	p.Articles, p.MoreArticles = pr.FindArticles(words, maxResultsPerKind)
+	p.Articles, p.MoreArticles = ordersapi.FindArticles(pr, words, maxResultsPerKind)
 	if pr.SeesAll() {
-		if p.Invoices, err = api.InvoicesRoute.Answer(pr, api.InvoicesRequest{Search: words, Page: page}); err != nil {
-			return err
-		}
-	}
-	if p.Hours, err = api.HoursRoute.Answer(pr, api.HoursRequest{Search: words, Page: page}); err != nil {
-		return err
-	}
-	p.Attachments, err = api.AttachmentsRoute.Answer(pr, api.AttachmentsRequest{Search: words, Page: page})
-	if err != nil {
-		return err
-	}
-	if pr.SeesAll() {
-		p.Entries, err = api.BookEntriesRoute.Answer(pr, api.BookEntriesRequest{Search: words, Page: page})
+		p.Invoices, err = booksapi.InvoicesRoute.Answer(pr, booksapi.InvoicesRequest{Search: words, Page: page})
 		if err != nil {
 			return err
 		}
 	}
-	if p.Meetings, err = api.MeetingsRoute.Answer(pr, api.MeetingsRequest{Search: words, Page: page}); err != nil {
+	if p.Hours, err = ordersapi.HoursRoute.Answer(pr, ordersapi.HoursRequest{Search: words, Page: page}); err != nil {
 		return err
 	}
-	if p.Drafts, err = api.DraftsRoute.Answer(pr, api.DraftsRequest{Search: words, Page: page}); err != nil {
+	p.Attachments, err = booksapi.AttachmentsRoute.Answer(pr, booksapi.AttachmentsRequest{Search: words, Page: page})
+	if err != nil {
+		return err
+	}
+	if pr.SeesAll() {
+		p.Entries, err = booksapi.BookEntriesRoute.Answer(pr, booksapi.BookEntriesRequest{Search: words, Page: page})
+		if err != nil {
+			return err
+		}
+	}
+	p.Meetings, err = decideapi.MeetingsRoute.Answer(pr, decideapi.MeetingsRequest{Search: words, Page: page})
+	if err != nil {
+		return err
+	}
+	p.Drafts, err = decideapi.DraftsRoute.Answer(pr, decideapi.DraftsRequest{Search: words, Page: page})
+	if err != nil {
 		return err
 	}
 	p.ShopItems = findShopItems(pr, words)
@@ -113,7 +121,7 @@ func (p *searchPage) search(pr *api.Presenter, r *kit.Request, words string) (er
 			p.Items = append(p.Items, new(api.Item(t)))
 		}
 	}
-	p.Decisions, err = api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Search: words, Page: page})
+	p.Decisions, err = decideapi.ProposalsRoute.Answer(pr, decideapi.ProposalsRequest{Search: words, Page: page})
 	return err
 }
 

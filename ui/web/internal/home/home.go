@@ -11,6 +11,10 @@ import (
 	"coop/node/service/peers"
 	"coop/node/service/tellers"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/computer"
 	"coop/ui/web/internal/decide"
 	"coop/ui/web/internal/kit"
@@ -21,11 +25,11 @@ import (
 
 // dashboardPage is the data of Home, in addition to the status.
 type dashboardPage struct {
-	api.NotificationsResponse
+	allapi.NotificationsResponse
 	Pending      []api.Payment                // the user's payments that are not confirmed yet
 	Unaccepted   map[string]shared.Unaccepted // by currency, the payments that the balances leave out
-	Dates        []api.UpcomingDate           // what is coming up
-	Requests     []api.CustomerRequest        // the first of those that wait for the user
+	Dates        []allapi.UpcomingDate        // what is coming up
+	Requests     []ordersapi.CustomerRequest  // the first of those that wait for the user
 	Faces        map[record.ID]*api.Who       // by notification, the person whom it is about
 	FirstVisit   bool                         // whether this browser shows Home for the first time
 	Missing      *api.Error                   // a warning that a bug keeps a section from being shown, or nil
@@ -53,10 +57,11 @@ var homeActions = kit.Actions{
 // showHome shows the user's tasks, pending payments, balances and latest notifications.
 func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d dashboardPage
-	var mine api.PaymentsResponse
+	var mine booksapi.PaymentsResponse
 	warned := len(pr.Bugs)
 	pr.Section(func() {
-		mine, err = api.PaymentsRoute.Answer(pr, api.PaymentsRequest{Who: pr.Me.ID.String(), Page: api.Page{Limit: 20}})
+		mine, err = booksapi.PaymentsRoute.Answer(pr,
+			booksapi.PaymentsRequest{Who: pr.Me.ID.String(), Page: api.Page{Limit: 20}})
 	})
 	if err != nil {
 		return out, err
@@ -78,7 +83,7 @@ func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	}
 	pr.Section(func() { d.Unaccepted = shared.FindUnaccepted(pr, pr.Me.ID) })
 	pr.Section(func() {
-		all, _ := api.UpcomingRoute.Answer(pr, api.Nothing{}) // it cannot fail
+		all, _ := allapi.UpcomingRoute.Answer(pr, api.Nothing{}) // it cannot fail
 		d.Dates = all.Dates
 	})
 	pr.Section(func() { d.Requests = orders.FirstRequests(pr) })
@@ -113,7 +118,7 @@ func awaitedTellers(pr *api.Presenter) (owners []api.Who) {
 		return nil
 	}
 	for _, teller := range tellers.Tellers(pr.View) {
-		if seat, _ := pr.DescribeSeat(teller.Device.Key); !teller.Reached && seat.Member.ID != pr.Me.ID {
+		if seat, _ := computerapi.DescribeSeat(pr, teller.Device.Key); !teller.Reached && seat.Member.ID != pr.Me.ID {
 			owners = append(owners, seat.Member)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/service"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/books"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/orders"
@@ -20,7 +20,7 @@ type checklist struct {
 
 // checklistStep is a step with its wording.
 type checklistStep struct {
-	api.Step
+	allapi.Step
 	Path   string        // the page on which the step is done
 	Action template.HTML // what to do
 	Why    template.HTML // why it matters
@@ -47,7 +47,7 @@ func (f homeHelpers) Checklist() *checklist {
 	return list
 }
 
-func describeStep(v kit.Translator, step api.Step) checklistStep {
+func describeStep(v kit.Translator, step allapi.Step) checklistStep {
 	s := checklistStep{Step: step}
 	switch step.Name {
 	case service.StepInvite:
@@ -70,7 +70,7 @@ func describeStep(v kit.Translator, step api.Step) checklistStep {
 }
 
 // describeJobStep words a step that leads to the co-op's main job.
-func describeJobStep(v kit.Translator, step api.Step) checklistStep {
+func describeJobStep(v kit.Translator, step allapi.Step) checklistStep {
 	s := checklistStep{Step: step}
 	switch step.Name {
 	case service.StepBank:

@@ -10,7 +10,7 @@ import (
 	"text/template"
 
 	"coop/node/service"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/home"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
@@ -59,8 +59,8 @@ func TestEveryStepIsWorded(t *testing.T) {
 			continue // only the JSON has it
 		}
 		var out strings.Builder
-		list := &api.Checklist{Steps: []api.Step{{Name: name}, {Name: service.StepPhrase}}}
-		if err := wording.Execute(&out, kit.Frame{Translator: v, Status: api.Status{Checklist: list}}); err != nil {
+		list := &allapi.Checklist{Steps: []allapi.Step{{Name: name}, {Name: service.StepPhrase}}}
+		if err := wording.Execute(&out, kit.Frame{Translator: v, Status: allapi.Status{Checklist: list}}); err != nil {
 			t.Fatal(err)
 		}
 		lines := strings.Split(out.String(), "\n")

@@ -18,19 +18,20 @@ import (
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
 // notificationsPage is the data of the notifications page.
 type notificationsPage struct {
-	api.NotificationsResponse
+	allapi.NotificationsResponse
 	Groups []notificationGroup
 }
 
 // notificationGroup holds the notifications under one heading.
 type notificationGroup struct {
 	Heading       template.HTML
-	Notifications []api.Notification
+	Notifications []allapi.Notification
 }
 
 // showNotifications shows reminders and unread notifications by their cause, followed by those that were read. The
@@ -44,10 +45,10 @@ func showNotifications(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		}
 		return kit.Page{Redirect: pages.Path + id.String()}, nil
 	}
-	all, err := api.NotificationsRoute.Answer(pr, api.Nothing{})
+	all, err := allapi.NotificationsRoute.Answer(pr, api.Nothing{})
 	d := notificationsPage{NotificationsResponse: all}
 	const read view.Why = ""
-	byCause := map[view.Why][]api.Notification{}
+	byCause := map[view.Why][]allapi.Notification{}
 	for _, n := range all.Notifications {
 		cause := view.Why(n.Why)
 		if !n.New && cause != view.WhyDue {
@@ -74,7 +75,7 @@ func showNotifications(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // NotificationLink returns the address of a notification's subject.
-func (f homeHelpers) NotificationLink(n api.Notification) string {
+func (f homeHelpers) NotificationLink(n allapi.Notification) string {
 	if n.About == (record.ID{}) { // a rejected record may name nothing
 		return "/news"
 	}
@@ -86,7 +87,7 @@ func (f homeHelpers) NotificationLink(n api.Notification) string {
 }
 
 // NotificationIcon returns the icon for a notification's kind of subject.
-func (f homeHelpers) NotificationIcon(n api.Notification) template.HTML {
+func (f homeHelpers) NotificationIcon(n allapi.Notification) template.HTML {
 	if n.What.Code == "news/said" {
 		return kit.Icon("message-circle")
 	}
@@ -99,14 +100,14 @@ func markNotificationsRead(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", reason.New("request/number", "place", v.Typed("place"))
 	}
-	_, err = api.Call(v.IdempotentContext(), v.Backend.Client, api.SeeRoute, api.SeeRequest{Place: place})
+	_, err = api.Call(v.IdempotentContext(), v.Backend.Client, allapi.SeeRoute, allapi.SeeRequest{Place: place})
 	return "", err
 }
 
 // setFollowing follows or mutes a subject.
 func setFollowing(v *kit.Request) (string, error) {
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.HearRoute,
-		api.HearRequest{ID: v.Typed("id"), How: v.Typed("how")})
+	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, allapi.HearRoute,
+		allapi.HearRequest{ID: v.Typed("id"), How: v.Typed("how")})
 	return "", err
 }
 
@@ -175,7 +176,7 @@ func countUnread(in *kit.Backend, ctx context.Context) (n int) {
 const maxHomeNotifications = 5
 
 // latestNotifications returns the newest unread notifications, except those about something that Home shows as a task.
-func latestNotifications(pr *api.Presenter) (api.NotificationsResponse, error) {
+func latestNotifications(pr *api.Presenter) (allapi.NotificationsResponse, error) {
 	waits := map[record.ID]bool{}
 	for _, p := range decide.AwaitingVote(pr.View) {
 		waits[p.ID] = true
@@ -186,8 +187,8 @@ func latestNotifications(pr *api.Presenter) (api.NotificationsResponse, error) {
 	for _, l := range market.UnsettledListings(pr.View) {
 		waits[l.ID] = true
 	}
-	all, err := api.NotificationsRoute.Answer(pr, api.Nothing{})
-	all.Notifications = slices.DeleteFunc(all.Notifications, func(n api.Notification) bool {
+	all, err := allapi.NotificationsRoute.Answer(pr, api.Nothing{})
+	all.Notifications = slices.DeleteFunc(all.Notifications, func(n allapi.Notification) bool {
 		repeatsTask := waits[n.About] && n.What.Code != "news/objected"
 		return !n.New || repeatsTask
 	})
@@ -196,7 +197,7 @@ func latestNotifications(pr *api.Presenter) (api.NotificationsResponse, error) {
 }
 
 // findFaces returns the person with whom each notification begins, if there is one.
-func findFaces(pr *api.Presenter, all []api.Notification) map[record.ID]*api.Who {
+func findFaces(pr *api.Presenter, all []allapi.Notification) map[record.ID]*api.Who {
 	faces := map[record.ID]*api.Who{}
 	for _, n := range all {
 		if len(n.What.Args) == 0 {

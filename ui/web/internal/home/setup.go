@@ -7,6 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/service"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/books"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/orders"
@@ -46,12 +47,12 @@ func features(v kit.Translator) []feature {
 
 // setupPage shows what the co-op uses, and what it could add.
 type setupPage struct {
-	api.PartsResponse
+	allapi.PartsResponse
 	counts map[string]int // by path, the number of things of the features that are listed while they are empty
 }
 
 func showSetup(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	parts, err := api.PartsRoute.Answer(pr, api.Nothing{})
+	parts, err := allapi.PartsRoute.Answer(pr, api.Nothing{})
 	d := setupPage{parts, map[string]int{
 		books.BankPath: pr.State.Bank.Accounts.Len(),
 		"/suppliers":   pr.State.Orders.Suppliers.Len(),
@@ -82,7 +83,7 @@ func (f homeHelpers) Features(d setupPage) (rows featureRows) {
 		}
 		row := kit.Row{Path: one.path, Icon: one.icon, Label: links[i].Label, Hint: one.purpose}
 		part := f.PartOf(one.path)
-		hidden := slices.ContainsFunc(d.Parts, func(p api.Part) bool { return p.Name == string(part) && !p.Used })
+		hidden := slices.ContainsFunc(d.Parts, func(p allapi.Part) bool { return p.Name == string(part) && !p.Used })
 		count, counted := d.counts[one.path]
 		switch {
 		case hidden && d.MayChange:
@@ -121,7 +122,7 @@ func addFeature(v *kit.Request) (string, error) {
 // saveParts hides the parts that are not ticked, except the main job.
 func saveParts(v *kit.Request) (string, error) {
 	cmd := service.ChooseParts{Main: v.Typed("main"), Show: v.PostForm["show"]}
-	parts, err := kit.Call(v, api.PartsRoute, api.Nothing{})
+	parts, err := kit.Call(v, allapi.PartsRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}

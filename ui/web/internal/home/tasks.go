@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/books"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -13,7 +14,7 @@ import (
 
 // taskSection is the part of Home that shows the tasks of one kind.
 type taskSection struct {
-	api.TaskGroup
+	allapi.TaskGroup
 	ID       string        // the HTML id of its heading
 	Heading  template.HTML // for screen readers
 	Icon     string
@@ -53,7 +54,7 @@ func (f homeHelpers) TaskSections() (sections []taskSection) {
 }
 
 // TaskCard is [kit.Frame.TaskCard], and leads to a top-up if that would help.
-func (f homeHelpers) TaskCard(task api.Task) kit.TaskCard {
+func (f homeHelpers) TaskCard(task allapi.Task) kit.TaskCard {
 	c := f.Frame.TaskCard(task)
 	if task.What != nil && f.TopUpHelps(*task.What) {
 		c.Path, c.Action = books.TopUpPath, f.Say("Top up")
@@ -62,7 +63,7 @@ func (f homeHelpers) TaskCard(task api.Task) kit.TaskCard {
 }
 
 func dismissTask(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.DismissTaskRoute, api.DismissRequest{Key: v.Typed("key")})
+	_, err := kit.Call(v, allapi.DismissTaskRoute, allapi.DismissRequest{Key: v.Typed("key")})
 	return "", err
 }
 

@@ -4,7 +4,7 @@ import (
 	"net/http"
 
 	"coop/crdt/reason"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // survivePanic shows an error page if the handler that deferred it panics outside the node's event loop.
@@ -17,5 +17,5 @@ func (v *Request) survivePanic() {
 		panic(value) // too late for a page, or no node to report to: the server logs it and closes the connection
 	}
 	v.Backend.Node.LogPanic(value)
-	v.ShowError(api.Status{}, v.LocalizeError(reason.New("bug/request")))
+	v.ShowError(allapi.Status{}, v.LocalizeError(reason.New("bug/request")))
 }

@@ -12,6 +12,7 @@ import (
 
 	"coop/crdt/amount"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
 // Pages print numbers, amounts and dates only through the functions in this file, so that each has one format.
@@ -196,5 +197,5 @@ func (Frame) IsHours(unit string) bool { return amount.IsHour(unit) }
 
 // HasHours reports whether any of the co-op's units counts hours.
 func (f Frame) HasHours() bool {
-	return slices.ContainsFunc(f.Status.Balances, func(b api.Balance) bool { return amount.IsHour(b.Unit) })
+	return slices.ContainsFunc(f.Status.Balances, func(b booksapi.Balance) bool { return amount.IsHour(b.Unit) })
 }

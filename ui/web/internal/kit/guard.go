@@ -15,6 +15,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 const (
@@ -220,5 +221,5 @@ func (s *Server) refuseForeignForm(w http.ResponseWriter, r *http.Request) {
 // NotFound answers a request for an unknown path.
 func (s *Server) NotFound(w http.ResponseWriter, r *http.Request) {
 	v := s.NewRequest(w, r)
-	v.ShowError(api.Status{}, v.LocalizeError(reason.New("request/route", r.Method, r.URL.Path)))
+	v.ShowError(allapi.Status{}, v.LocalizeError(reason.New("request/route", r.Method, r.URL.Path)))
 }

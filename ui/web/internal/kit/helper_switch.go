@@ -11,6 +11,8 @@ import (
 	"coop/crdt/record"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/words"
 )
 
@@ -26,8 +28,8 @@ const MaxSwitchAccounts = 30
 // accountSwitch is the data of the control that shows and changes the account in use. It is zero on other pages.
 type accountSwitch struct {
 	User     api.Who
-	InUse    *api.Authorization // nil for the user's own account
-	Accounts []api.Who          // the others to choose from, unless there are too many
+	InUse    *peopleapi.Authorization // nil for the user's own account
+	Accounts []api.Who                // the others to choose from, unless there are too many
 	Many     bool
 }
 
@@ -81,21 +83,21 @@ func (v *Request) chosenAccount(own *api.Presenter) string {
 }
 
 // useAccount returns the view and the status with which to build a page, and prepares the switch.
-func (v *Request) useAccount(p Route, own *api.Presenter, status api.Status) (*api.Presenter, api.Status) {
+func (v *Request) useAccount(p Route, own *api.Presenter, status allapi.Status) (*api.Presenter, allapi.Status) {
 	if !status.Joined || status.Me == nil || !slices.Contains(v.Server.Site.merged.ForHelpers, p.Path) {
 		return own, status
 	}
 	owners := own.State.People.HelpedBy(own.Me)
 	v.account = accountSwitch{User: *status.Me, Many: len(owners) > MaxSwitchAccounts}
 	if !v.account.Many {
-		v.account.Accounts = SortedByName(own.People(owners))
+		v.account.Accounts = SortedByName(peopleapi.People(own, owners))
 	}
 	pr, ended := own.OnBehalfOfOwner(v.chosenAccount(own))
 	if ended != nil || pr.Me.ID == own.Me.ID {
 		return own, status
 	}
 	a, _ := own.State.People.AuthorizationOf(own.Me, pr.Me.ID)
-	v.account.InUse, status = new(own.Authorization(pr.Me.ID, a)), pr.WithAccount(status)
+	v.account.InUse, status = new(peopleapi.PresentAuthorization(own, pr.Me.ID, a)), allapi.WithAccount(pr, status)
 	if _, partly := v.Server.Site.merged.PartlyForHelpers[p.Path]; !partly {
 		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, pr.Me.Status.String(), nil
 	}

@@ -11,6 +11,7 @@ import (
 	"coop/node"
 	"coop/node/command"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 // During a phone's [StartCheck], baskets and open votes go to the node's outbox, which signs them afterwards. Pages
@@ -97,7 +98,9 @@ func (v *Request) ReadOutbox(pr *api.Presenter) {
 }
 
 func (v *Request) describeEntry(pr *api.Presenter, e node.OutboxEntry) outboxItem {
-	item := outboxItem{OutboxEntry: e, CanSend: !e.TooLate(pr.View), Whose: pr.People([]record.ID{e.Account})[0]}
+	item := outboxItem{
+		OutboxEntry: e, CanSend: !e.TooLate(pr.View), Whose: peopleapi.People(pr, []record.ID{e.Account})[0],
+	}
 	kind := "proposal"
 	if e.Basket != nil {
 		kind = "order"

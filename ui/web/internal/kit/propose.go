@@ -8,6 +8,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
 )
 
 // AloneField is posted by a button that promises to decide at once; see the template "start-vote".
@@ -47,7 +48,7 @@ func (v *Request) Propose(cmd command.Command, result string) (string, error) {
 	if _, err := v.Do(decide.Vote{Proposal: id, Option: string(proposal.Yes)}); err != nil {
 		return page, nil
 	}
-	p, err := Call(v, api.ProposalRoute, api.IDRequest{ID: id})
+	p, err := Call(v, decideapi.ProposalRoute, api.IDRequest{ID: id})
 	if err != nil || result == "" || !tookEffect(p) {
 		return page, nil
 	}
@@ -56,6 +57,7 @@ func (v *Request) Propose(cmd command.Command, result string) (string, error) {
 }
 
 // tookEffect reports whether a proposal has passed and all its effects were applied.
-func tookEffect(p api.Proposal) bool {
-	return p.Status == "passed" && !slices.ContainsFunc(p.Effects, func(e api.Effect) bool { return e.Failed != nil })
+func tookEffect(p decideapi.Proposal) bool {
+	return p.Status == "passed" &&
+		!slices.ContainsFunc(p.Effects, func(e decideapi.Effect) bool { return e.Failed != nil })
 }

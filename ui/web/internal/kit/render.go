@@ -12,6 +12,7 @@ import (
 
 	"coop/crdt/text"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -22,7 +23,7 @@ type Frame struct {
 	Path   string
 	Self   string   // the path and query of the request
 	Live   []string // ids of the elements that live updates replace
-	Status api.Status
+	Status allapi.Status
 	Err    *api.Error    // why the posted form was rejected, or nil
 	Done   template.HTML // the confirmation of the previous action, if any
 	D      any           // the data of the page or partial
@@ -67,7 +68,7 @@ func (f Frame) Has(field, value string, before any) bool {
 func (f Frame) When(at any) template.HTML { return f.when(f.Time, at) }
 
 // render writes a page.
-func (v *Request) render(status api.Status, out Page) {
+func (v *Request) render(status allapi.Status, out Page) {
 	f := v.NewFrame(v.Language.Say(out.Title, out.TitleArg), status)
 	f.Live = strings.Fields(out.Live)
 	f.D = out.Data
@@ -91,7 +92,7 @@ func (v *Request) render(status api.Status, out Page) {
 }
 
 // NewFrame returns the data that all pages of this request have in common.
-func (v *Request) NewFrame(title string, status api.Status) Frame {
+func (v *Request) NewFrame(title string, status allapi.Status) Frame {
 	keys, _ := v.Cookie(v.Server.KeysCookie())
 	return Frame{
 		Title: title, Path: v.URL.Path, Self: v.URL.RequestURI(), Status: status, Err: v.Err,
@@ -110,7 +111,7 @@ var httpStatuses = map[words.Status]int{
 }
 
 // ShowError shows an error in place of the page.
-func (v *Request) ShowError(status api.Status, err *api.Error) {
+func (v *Request) ShowError(status allapi.Status, err *api.Error) {
 	v.Err = err
 	f := v.NewFrame("Coop", status)
 	v.Server.WritePage(v.Writer, httpStatuses[err.Status], "refused", f)

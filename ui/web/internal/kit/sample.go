@@ -9,14 +9,17 @@ import (
 	"coop/crdt/reason"
 	"coop/node"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/words"
 )
 
 // closedInSample lists the API routes that would let the sample reach other
 // people, or leave something outside its own folder.
 var closedInSample = []string{
-	api.InviteRoute.Path, api.RelayRoute.Path, api.SetFromHomeRoute.Path, api.SetFolderRoute.Path, api.BackupRoute.Path,
-	api.ProtectRoute.Path,
+	peopleapi.InviteRoute.Path, computerapi.RelayRoute.Path, computerapi.SetFromHomeRoute.Path,
+	computerapi.SetFolderRoute.Path, computerapi.BackupRoute.Path,
+	computerapi.ProtectRoute.Path,
 }
 
 // AttachSample is like [Server.Attach] for the node of the sample co-op, which

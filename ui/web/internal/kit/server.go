@@ -12,6 +12,7 @@ import (
 	"coop/node"
 	"coop/node/start"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -120,7 +121,7 @@ func (s *Server) Attach(n *node.Node, process api.Process) {
 // pageAPI returns the API that forms call.
 func pageAPI(n *node.Node, l *words.Language, process api.Process) http.Handler {
 	process.ForPages = true
-	return api.New(n, l, process)
+	return allapi.New(n, l, process)
 }
 
 // NewRequest starts handling a request.

@@ -17,6 +17,7 @@ import (
 
 	"coop/internal/filetype"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 //go:embed static styles
@@ -102,7 +103,7 @@ func (s *Server) manifest(w http.ResponseWriter, r *http.Request) {
 	v, name := s.NewRequest(w, r), "Coop"
 	if v.Backend != nil {
 		_ = v.ReadView(func(pr *api.Presenter) error { // if the node has stopped, the default name stays
-			if status, _ := api.StatusRoute.Answer(pr, api.StatusRequest{}); status.Coop.Name != "" {
+			if status, _ := allapi.StatusRoute.Answer(pr, allapi.StatusRequest{}); status.Coop.Name != "" {
 				name = status.Coop.Name
 			}
 			return nil

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/menu"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // Subject is a group of pages, with everything that the shared layout, Home and the forms need to know about it.
@@ -97,19 +98,19 @@ func firstSegment(path string) string {
 type TaskStyle struct {
 	Tab      string // a page of the tab that counts it, or "" for Home
 	Heading  template.HTML
-	Action   template.HTML         // the label of its button
-	Path     func(api.Task) string // where the button leads; nil means the page of its thing
-	Suffix   string                // is appended to the page of its thing
-	ID       string                // the HTML id of the heading, if other pages link to it
-	MorePath string                // the page that lists the tasks for which there is no room, if any
-	First    bool                  // whether it comes before other kinds, because someone is waiting for an answer
-	FoldFrom int                   // the number of tasks from which they share one line, or 0 for the usual one
+	Action   template.HTML            // the label of its button
+	Path     func(allapi.Task) string // where the button leads; nil means the page of its thing
+	Suffix   string                   // is appended to the page of its thing
+	ID       string                   // the HTML id of the heading, if other pages link to it
+	MorePath string                   // the page that lists the tasks for which there is no room, if any
+	First    bool                     // whether it comes before other kinds, because someone is waiting for an answer
+	FoldFrom int                      // the number of tasks from which they share one line, or 0 for the usual one
 
 	Describe func(Frame, *TaskCard) // if set, gives the card its own title, text and button
 }
 
 // FixedPath is the path of a [TaskStyle] whose tasks all lead to one page.
-func FixedPath(path string) func(api.Task) string { return func(api.Task) string { return path } }
+func FixedPath(path string) func(allapi.Task) string { return func(allapi.Task) string { return path } }
 
 // TaskStyles returns the styles of all subjects.
 func (f Frame) TaskStyles() map[view.TaskKind]TaskStyle {
@@ -130,7 +131,7 @@ func (f Frame) PageOf(kind string) ItemPages { return f.Site.merged.Items[kind] 
 
 // TaskCard is a task with its wording.
 type TaskCard struct {
-	api.Task
+	allapi.Task
 	Title, Text  template.HTML
 	Path         string        // the page on which the task is done, if any
 	Action       template.HTML // the label of the main button

@@ -4,11 +4,11 @@ import (
 	"cmp"
 
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 )
 
 // TaskCard words a task. Unless its style does that, it is shown as its message, with a link to its subject.
-func (f Frame) TaskCard(task api.Task) TaskCard {
+func (f Frame) TaskCard(task allapi.Task) TaskCard {
 	style := f.TaskStyles()[view.TaskKind(task.Kind)]
 	c := TaskCard{Task: task, Path: f.subjectPath(task) + style.Suffix}
 	if style.Describe != nil {
@@ -29,7 +29,7 @@ func (f Frame) TaskCard(task api.Task) TaskCard {
 }
 
 // subjectPath returns the page of a task's subject, or "" if it has none.
-func (f Frame) subjectPath(task api.Task) string {
+func (f Frame) subjectPath(task allapi.Task) string {
 	switch {
 	case task.About != nil:
 		return f.PathOf(task.About)

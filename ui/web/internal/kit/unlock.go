@@ -1,6 +1,9 @@
 package kit
 
-import "coop/ui/api"
+import (
+	"coop/ui/api"
+	"coop/ui/api/computerapi"
+)
 
 // unlockField is the form field for the passphrase. Any form may include it.
 const unlockField = "unlock"
@@ -20,7 +23,7 @@ func (v *Request) unlock() error {
 		return nil
 	}
 	delete(v.PostForm, unlockField)
-	_, err := Call(v, api.UnlockRoute, api.UnlockRequest{Passphrase: said[0]})
+	_, err := Call(v, computerapi.UnlockRoute, computerapi.UnlockRequest{Passphrase: said[0]})
 	return err
 }
 

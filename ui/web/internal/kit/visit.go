@@ -16,6 +16,7 @@ import (
 	"coop/node/command"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
@@ -38,7 +39,7 @@ type Request struct {
 	continued bool // whether the form was no repeat, and its action succeeded without using the token
 	Reviewing bool // whether the page asks the user to confirm the posted form
 
-	Tasks   []api.Task    // the user's tasks, set before a page is built
+	Tasks   []allapi.Task // the user's tasks, set before a page is built
 	account accountSwitch // see [Request.useAccount]
 	limits  viewLimits    // those of the page's view
 	unused  []string      // see [Site.ListWhen]
@@ -54,7 +55,7 @@ func (visit *Request) Show(p Route) {
 		return
 	}
 	var out Page
-	var status api.Status
+	var status allapi.Status
 	var err error
 	if visit.Backend == nil {
 		out, err = p.Show(nil, visit)
@@ -68,7 +69,7 @@ func (visit *Request) Show(p Route) {
 			visit.Translator = visit.Server.withNouns(visit.Translator, pr.Nouns)
 			visit.Now = v.Now
 			visit.alone = decidesAlone(pr)
-			status, _ = api.StatusRoute.Answer(pr, api.StatusRequest{})
+			status, _ = allapi.StatusRoute.Answer(pr, allapi.StatusRequest{})
 			pr, status = visit.useAccount(p, pr, status)
 			visit.ReadOutbox(pr)
 			visit.Tasks, visit.unused = status.Tasks, visit.Server.Site.unusedPages(pr)
@@ -112,7 +113,7 @@ func (visit *Request) Show(p Route) {
 
 // mayOpen reports whether the user may see the page with a route's path. Someone who is not in the co-op sees only
 // the pages that subjects declare for them.
-func (s *Site) mayOpen(status api.Status, path string) bool {
+func (s *Site) mayOpen(status allapi.Status, path string) bool {
 	return status.Joined || slices.Contains(s.merged.ForNonMembers, path) ||
 		(status.Former != nil && slices.Contains(s.merged.ForFormerMembers, path))
 }

@@ -13,6 +13,8 @@ import (
 	"coop/node/service/market"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -22,7 +24,7 @@ const dealsPerPage = 30
 
 // dealsPage lists the user's deals.
 type dealsPage struct {
-	api.DealsResponse
+	marketapi.DealsResponse
 	All bool // whether it includes finished deals
 }
 
@@ -38,13 +40,13 @@ func (p dealsPage) NextPath() string {
 func listDeals(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	p := dealsPage{All: r.FormValue("which") == "all"}
 	page := api.Page{After: r.FormValue("after"), Limit: dealsPerPage}
-	p.DealsResponse, err = api.DealsRoute.Answer(pr, api.DealsRequest{Open: !p.All, Page: page})
+	p.DealsResponse, err = marketapi.DealsRoute.Answer(pr, marketapi.DealsRequest{Open: !p.All, Page: page})
 	return kit.Page{Template: "deals", Title: "My deals", Data: p, Live: "deals"}, err
 }
 
 // dealPage shows one deal, with the steps that the user can take.
 type dealPage struct {
-	api.Deal
+	marketapi.Deal
 	Talk        shared.TradeTalk
 	Party       bool              // whether the user is one of its parties
 	Other       api.Who           // the user's counterpart
@@ -70,7 +72,7 @@ func showDeal(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	q := api.IDRequest{ID: r.PathValue("id")}
 	d, err := view.FindDeal(pr.State, q.ID)
 	if err != nil {
-		if rejected, none := api.RecordRoute.Answer(pr, q); none == nil && rejected.Problem != nil {
+		if rejected, none := computerapi.RecordRoute.Answer(pr, q); none == nil && rejected.Problem != nil {
 			return kit.Page{Redirect: "/records/" + rejected.ID.String()}, nil // it says why the request failed
 		}
 		return out, err
@@ -81,7 +83,7 @@ func showDeal(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		NeedMet: market.NeedMet(pr.View, d), WorkDay: pr.Now, Echo: shared.EchoHours(pr, r.Typed("amount"), d.Unit),
 		Talk: shared.FindTradeTalk(pr, r, d.ID),
 	}
-	if p.Deal, err = api.DealRoute.Answer(pr, q); err != nil {
+	if p.Deal, err = marketapi.DealRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	p.Other = p.Provider
@@ -105,7 +107,7 @@ func showDeal(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // Status words the stage of a deal.
-func (f dealHelpers) Status(d api.Deal) template.HTML {
+func (f dealHelpers) Status(d marketapi.Deal) template.HTML {
 	switch status := deal.Status(d.Status); {
 	case d.Queue > 0:
 		return f.Say("Number {0} in the queue", d.Queue)
@@ -180,12 +182,12 @@ const reviewsPerPage = 20
 
 // reviewsPage lists the reviews of a person.
 type reviewsPage struct {
-	api.ReviewsResponse
+	marketapi.ReviewsResponse
 	Skip int // the value of "skip" for the next page, or 0 if there is none
 }
 
 func listReviews(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.ReviewsRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")})
+	all, err := marketapi.ReviewsRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")})
 	p := reviewsPage{ReviewsResponse: all}
 	skip, _ := strconv.Atoi(r.FormValue("skip"))
 	skip = min(max(skip, 0), len(all.Reviews))

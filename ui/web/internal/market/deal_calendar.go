@@ -6,6 +6,8 @@ import (
 
 	"coop/internal/parse"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -14,12 +16,12 @@ const maxCalendarRows = 40
 
 // calendarPage shows one month of a listing's bookings, or of the user's deals.
 type calendarPage struct {
-	Listing  *api.Listing // nil for the user's own calendar
+	Listing  *marketapi.Listing // nil for the user's own calendar
 	Month    time.Time
 	Weeks    [][]calendarDay // from Monday to Sunday
 	Chosen   time.Time       // the day whose bookings are listed, or zero for the whole month
-	Bookings []api.Deal
-	Sales    []api.SaleBooking
+	Bookings []marketapi.Deal
+	Sales    []ordersapi.SaleBooking
 	More     int // number of bookings that are not listed
 }
 
@@ -32,7 +34,7 @@ type calendarDay struct {
 
 // PathTo returns the address of the calendar for a month that is offset from this one.
 func (p calendarPage) PathTo(offset int) string {
-	q := url.Values{"month": {p.Month.AddDate(0, offset, 0).Format(api.MonthLayout)}}
+	q := url.Values{"month": {p.Month.AddDate(0, offset, 0).Format(marketapi.MonthLayout)}}
 	if p.Listing != nil {
 		q.Set("listing", p.Listing.ID.String())
 	}
@@ -45,14 +47,14 @@ func (p calendarPage) PathOfDay(day calendarDay) string {
 }
 
 func showCalendar(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	q := api.CalendarRequest{Listing: r.FormValue("listing"), Month: r.FormValue("month")}
-	month, err := api.CalendarRoute.Answer(pr, q)
+	q := marketapi.CalendarRequest{Listing: r.FormValue("listing"), Month: r.FormValue("month")}
+	month, err := marketapi.CalendarRoute.Answer(pr, q)
 	if err != nil {
 		return out, err
 	}
 	p := calendarPage{Bookings: month.Bookings, Sales: month.Sales}
 	if q.Listing != "" {
-		l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: q.Listing})
+		l, err := marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: q.Listing})
 		if err != nil {
 			return out, err
 		}
@@ -73,7 +75,7 @@ func showCalendar(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // weeksOf lays out the month that begins at first.
-func weeksOf(first, now time.Time, month api.CalendarResponse) (weeks [][]calendarDay) {
+func weeksOf(first, now time.Time, month marketapi.CalendarResponse) (weeks [][]calendarDay) {
 	offset := -(int(first.Weekday()) + 6) % 7 // from the first of the month back to a Monday
 	for ; first.AddDate(0, 0, offset).Before(first.AddDate(0, 1, 0)); offset += 7 {
 		var week []calendarDay
@@ -90,7 +92,7 @@ func weeksOf(first, now time.Time, month api.CalendarResponse) (weeks [][]calend
 	return weeks
 }
 
-func bookingsOn(day time.Time, all []api.Deal) (found []api.Deal) {
+func bookingsOn(day time.Time, all []marketapi.Deal) (found []marketapi.Deal) {
 	for _, d := range all {
 		if d.From.Before(day.AddDate(0, 0, 1)) && d.Until.After(day) {
 			found = append(found, d)
@@ -99,7 +101,7 @@ func bookingsOn(day time.Time, all []api.Deal) (found []api.Deal) {
 	return found
 }
 
-func salesOn(day time.Time, all []api.SaleBooking) (found []api.SaleBooking) {
+func salesOn(day time.Time, all []ordersapi.SaleBooking) (found []ordersapi.SaleBooking) {
 	for _, b := range all {
 		if b.From.Before(day.AddDate(0, 0, 1)) && b.Until.After(day) {
 			found = append(found, b)

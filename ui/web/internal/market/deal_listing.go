@@ -3,6 +3,7 @@ package market
 import (
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -11,27 +12,27 @@ const maxListingDeals = 10
 
 // listingDeals is the part of a listing's page about its deals, stock and matches.
 type listingDeals struct {
-	Stock   api.Stock
-	Open    api.DealsResponse   // all unfinished deals for the owner, and otherwise the user's own
-	Reviews api.ReviewsResponse // of the owner, if that is someone else
-	Matches []api.Listing       // for the owner
+	Stock   marketapi.Stock
+	Open    marketapi.DealsResponse   // all unfinished deals for the owner, and otherwise the user's own
+	Reviews marketapi.ReviewsResponse // of the owner, if that is someone else
+	Matches []marketapi.Listing       // for the owner
 }
 
-func findListingDeals(pr *api.Presenter, l api.Listing) (d listingDeals, err error) {
+func findListingDeals(pr *api.Presenter, l marketapi.Listing) (d listingDeals, err error) {
 	id := l.ID.String()
-	if d.Stock, err = api.StockRoute.Answer(pr, api.IDRequest{ID: id}); err != nil || pr.Me.ID == (record.ID{}) {
+	if d.Stock, err = marketapi.StockRoute.Answer(pr, api.IDRequest{ID: id}); err != nil || pr.Me.ID == (record.ID{}) {
 		return d, err
 	}
-	q := api.DealsRequest{Who: pr.Me.ID.String(), Listing: id, Open: true, Page: api.Page{Limit: maxListingDeals}}
-	if d.Open, err = api.DealsRoute.Answer(pr, q); err != nil {
+	q := marketapi.DealsRequest{Who: pr.Me.ID.String(), Listing: id, Open: true, Page: api.Page{Limit: maxListingDeals}}
+	if d.Open, err = marketapi.DealsRoute.Answer(pr, q); err != nil {
 		return d, err
 	}
 	if !l.Mine {
 		// the owner may not be a member
-		d.Reviews, _ = api.ReviewsRoute.Answer(pr, api.WhoRequest{Who: l.Owner.ID.String()})
+		d.Reviews, _ = marketapi.ReviewsRoute.Answer(pr, api.WhoRequest{Who: l.Owner.ID.String()})
 		return d, nil
 	}
-	found, err := api.MatchesRoute.Answer(pr, api.MatchesRequest{Listing: id})
+	found, err := marketapi.MatchesRoute.Answer(pr, marketapi.MatchesRequest{Listing: id})
 	if len(found.Matches) > 0 {
 		d.Matches = found.Matches[0].With
 	}
@@ -43,27 +44,27 @@ const maxMatchRows = 20
 
 // searchesPage shows the matches for the user's listings, and their saved searches.
 type searchesPage struct {
-	api.MatchesResponse
-	api.SearchesResponse
+	marketapi.MatchesResponse
+	marketapi.SearchesResponse
 }
 
 func listSearches(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	var p searchesPage
-	if p.MatchesResponse, err = api.MatchesRoute.Answer(pr, api.MatchesRequest{}); err != nil {
+	if p.MatchesResponse, err = marketapi.MatchesRoute.Answer(pr, marketapi.MatchesRequest{}); err != nil {
 		return out, err
 	}
 	p.Matches = p.Matches[:min(len(p.Matches), maxMatchRows)]
-	p.SearchesResponse, err = api.SearchesRoute.Answer(pr, api.Nothing{})
+	p.SearchesResponse, err = marketapi.SearchesRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "searches", Title: "Matches", Data: p, Live: "matches"}, err
 }
 
 func saveSearch(v *kit.Request) (string, error) {
-	q := api.SavedSearch{Words: v.Typed("words"), Kind: v.Typed("kind")}
-	return kit.CallAndConfirm(v, api.SaveSearchRoute, q,
+	q := marketapi.SavedSearch{Words: v.Typed("words"), Kind: v.Typed("kind")}
+	return kit.CallAndConfirm(v, marketapi.SaveSearchRoute, q,
 		v.Say("Search saved. You’ll be notified of new listings that match it."), "")
 }
 
 func deleteSearch(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.DeleteSearchRoute, api.SavedSearch{Words: v.Typed("search")})
+	_, err := kit.Call(v, marketapi.DeleteSearchRoute, marketapi.SavedSearch{Words: v.Typed("search")})
 	return "", err
 }

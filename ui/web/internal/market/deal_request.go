@@ -11,14 +11,15 @@ import (
 	"coop/node/service/market"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // requestPage is the form that starts a deal, and the review that follows it.
 type requestPage struct {
-	Listing api.Listing
-	Stock   api.Stock
+	Listing marketapi.Listing
+	Stock   marketapi.Stock
 	IsHelp  bool     // whether the user offers to help with a need
 	Priced  bool     // whether the listing's price gives the amount
 	Unit    string   // the currency to preselect
@@ -65,12 +66,12 @@ func showDealRequest(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 	return kit.Page{Template: "deal-request", Title: "{0}", TitleArg: l.Title, Data: p}, err
 }
 
-func listingWithStock(pr *api.Presenter, id string) (api.Listing, api.Stock, error) {
-	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: id})
+func listingWithStock(pr *api.Presenter, id string) (marketapi.Listing, marketapi.Stock, error) {
+	l, err := marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: id})
 	if err != nil {
-		return l, api.Stock{}, err
+		return l, marketapi.Stock{}, err
 	}
-	stock, err := api.StockRoute.Answer(pr, api.IDRequest{ID: id})
+	stock, err := marketapi.StockRoute.Answer(pr, api.IDRequest{ID: id})
 	return l, stock, err
 }
 
@@ -146,8 +147,8 @@ func sendRequest(v *kit.Request) (string, error) {
 
 // stockPage is the form with which an owner sets a listing's stock.
 type stockPage struct {
-	Listing api.Listing
-	Stock   api.Stock
+	Listing marketapi.Listing
+	Stock   marketapi.Stock
 }
 
 func showStockForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {

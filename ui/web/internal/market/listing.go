@@ -13,13 +13,14 @@ import (
 	"coop/node/service/market"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // listingPage shows an offer or a request.
 type listingPage struct {
-	api.Listing
+	marketapi.Listing
 	Photo    int
 	Activity shared.ListingActivity
 	Deals    *listingDeals // nil if it was posted for someone else
@@ -61,7 +62,7 @@ func (p listingPage) IsUnpaid() bool {
 }
 
 func showListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	l, err := marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -93,7 +94,7 @@ func showListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // listingForm holds the initial values of the form that creates or edits a listing.
 type listingForm struct {
-	Listing  api.Listing
+	Listing  marketapi.Listing
 	New      bool
 	Expires  string // the last day as YYYY-MM-DD, or empty
 	Photos   []api.Photo
@@ -116,7 +117,7 @@ func showNewListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func showEditListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	l, err := api.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	l, err := marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := listingForm{
 		Listing: l, Photos: shared.PhotosForForm(pr, r, l.Photos),
 		Examples: priceExamples(r.Translator, view.Units(pr.State)),
@@ -216,6 +217,6 @@ type listingHelpers struct{ kit.Frame }
 
 // showErasure shows what an erasure removes and what it leaves, and later its progress.
 func showErasure(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	e, err := api.ErasureRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	e, err := marketapi.ErasureRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "erase", Title: "Erase permanently", Data: e, Live: "erasure"}, err
 }

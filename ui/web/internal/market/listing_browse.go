@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/crdt/text"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 	"coop/ui/internal/markdown"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
@@ -28,7 +29,7 @@ var browseFilters = []string{"q", "which", "view", "list", "category", "owner", 
 // browsePage lists offers and requests. What people posted one by one is shown as cards, and the rows of imported
 // price lists as a table.
 type browsePage struct {
-	api.Storefront
+	marketapi.Storefront
 	Corrected string // the spelling that was searched because the typed one found nothing
 	More      string // the address of the next page, if there is one
 
@@ -46,7 +47,7 @@ func browseListings(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	var err error
 	p.Corrected, err = shared.SearchOrCorrect(pr, q.Search, false, func(words string) (found bool, err error) {
 		q.Search = words
-		p.Storefront, err = pr.Storefront(q)
+		p.Storefront, err = marketapi.PresentStorefront(pr, q)
 		return p.Total > 0, err
 	})
 	next := p.Posted.Next
@@ -63,8 +64,8 @@ func browseListings(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "offers", Title: "Offers", Data: p, Style: "offers", Live: live}, err
 }
 
-func (p browsePage) query(after string) api.StorefrontRequest {
-	q := api.StorefrontRequest{List: p.Filter("list"), OnlyImported: p.IsTable(), Sample: sampleRows}
+func (p browsePage) query(after string) marketapi.StorefrontRequest {
+	q := marketapi.StorefrontRequest{List: p.Filter("list"), OnlyImported: p.IsTable(), Sample: sampleRows}
 	q.Search, q.Category, q.Owner, q.Sort = p.Filter("q"), p.Filter("category"), p.Filter("owner"), p.Sort()
 	q.Page = api.Page{After: after, Limit: cardsPerPage}
 	if q.OnlyImported {
@@ -104,9 +105,9 @@ func (p browsePage) IsFiltered() bool { return p.Carried("q") != nil }
 // Sort returns the order. Price lists and search results are sorted by name unless another order was chosen.
 func (p browsePage) Sort() string {
 	if p.IsTable() || p.filters.Has("q") {
-		return cmp.Or(p.Filter("sort"), api.SortTitle)
+		return cmp.Or(p.Filter("sort"), marketapi.SortTitle)
 	}
-	return cmp.Or(p.Filter("sort"), api.SortNewest)
+	return cmp.Or(p.Filter("sort"), marketapi.SortNewest)
 }
 
 // Link returns the address of this page with some parameters changed. An empty value removes a parameter.
@@ -150,21 +151,23 @@ func (p browsePage) Carried(own ...string) (all []kit.Field) {
 }
 
 // CategoryChoices returns the categories to choose from. It includes the chosen one even if nothing matches it.
-func (p browsePage) CategoryChoices() []api.CategoryCount {
+func (p browsePage) CategoryChoices() []marketapi.CategoryCount {
 	chosen := p.Filter("category")
 	if chosen == "" || slices.ContainsFunc(p.Categories, p.IsChosenCategory) {
 		return p.Categories
 	}
-	return append([]api.CategoryCount{{Category: chosen}}, p.Categories...)
+	return append([]marketapi.CategoryCount{{Category: chosen}}, p.Categories...)
 }
 
 // IsChosenCategory reports whether the page is narrowed to c.
-func (p browsePage) IsChosenCategory(c api.CategoryCount) bool {
+func (p browsePage) IsChosenCategory(c marketapi.CategoryCount) bool {
 	return listing.Fold(c.Category) == listing.Fold(p.Filter("category"))
 }
 
 // LinkedLists returns the price lists that get a link below the cards.
-func (p browsePage) LinkedLists() []api.ListCount { return p.Lists[:min(len(p.Lists), maxListsLinked)] }
+func (p browsePage) LinkedLists() []marketapi.ListCount {
+	return p.Lists[:min(len(p.Lists), maxListsLinked)]
+}
 
 // PriceListName returns the name of a price list, translated if it is the default.
 func (f listingHelpers) PriceListName(name string) string {

@@ -7,6 +7,7 @@ import (
 
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -14,8 +15,8 @@ import (
 // importPage is the preview of a listing import.
 type importPage struct {
 	Upload shared.PriceListUpload
-	Plan   *api.ImportResponse // what the import would do, or nil if the file has errors
-	Stale  bool                // whether the user pressed Import after changing a choice
+	Plan   *marketapi.ImportResponse // what the import would do, or nil if the file has errors
+	Stale  bool                      // whether the user pressed Import after changing a choice
 }
 
 // Changes returns the changes that the preview lists, large ones first.
@@ -68,8 +69,8 @@ func planImport(v *kit.Request, p importPage) error {
 	if p.Upload.List.Err() != nil {
 		return nil
 	}
-	q := api.ImportRequest{Import: importOf(v, p.Upload), Look: true}
-	plan, err := kit.Call(v, api.ImportRoute, q)
+	q := marketapi.ImportRequest{Import: importOf(v, p.Upload), Look: true}
+	plan, err := kit.Call(v, marketapi.ImportRoute, q)
 	if err == nil {
 		p.Plan = &plan
 		v.Result = p
@@ -85,8 +86,8 @@ func importListings(v *kit.Request) (string, error) {
 	if !u.Reviewed || v.Typed("trust") != v.Typed("shown-trust") {
 		return kit.ShowAgain, planImport(v, importPage{Upload: u, Stale: true})
 	}
-	q := api.ImportRequest{Import: importOf(v, u)}
-	out, err := api.Call(context.WithoutCancel(v.IdempotentContext()), v.Backend.Client, api.ImportRoute, q)
+	q := marketapi.ImportRequest{Import: importOf(v, u)}
+	out, err := api.Call(context.WithoutCancel(v.IdempotentContext()), v.Backend.Client, marketapi.ImportRoute, q)
 	if err != nil {
 		return "", cmp.Or(planImport(v, importPage{Upload: u}), err)
 	}

@@ -7,7 +7,7 @@ import (
 	"coop/node/service/market"
 	"coop/node/service/networks"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -70,7 +70,7 @@ var subject = kit.Subject{
 	},
 }
 
-func pathOfTask(t api.Task) string {
+func pathOfTask(t allapi.Task) string {
 	switch t.What.Code {
 	case "task/network-waits", "task/network-terms", "task/network-applicants", "task/network-add":
 		return setupPath

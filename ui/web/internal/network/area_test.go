@@ -15,7 +15,8 @@ import (
 	"coop/node/service/networks"
 	"coop/node/service/payments"
 	"coop/node/service/people"
-	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/network"
 	"coop/ui/web/internal/webtest"
 )
@@ -123,7 +124,7 @@ func TestPaymentToAnAddressKeepsWhatWasTyped(t *testing.T) {
 		form, _ := webtest.FillForm(t, "/network/pay", page, step)
 		page = bo.Submit(form)
 	}
-	sent := query(t, v.bo, api.StatementRoute, api.StatementRequest{Latest: true}).Movements[0]
+	sent := query(t, v.bo, booksapi.StatementRoute, booksapi.StatementRequest{Latest: true}).Movements[0]
 	if sent.Note != "Gift: birthday" || sent.Day != day {
 		t.Errorf("the payment has the note %q and the day %q", sent.Note, sent.Day)
 	}
@@ -148,7 +149,7 @@ func TestSharingIsOfferedOnlyInANetwork(t *testing.T) {
 		t.Helper()
 		form, _ := webtest.FillForm(t, path, bo.Get(path), "", fields...)
 		page := webtest.PagePath(bo.Submit(form))
-		if l := query(t, bo.House, api.ListingsRoute, api.ListingsRequest{Mine: true}).Listings[0]; l.Shared != want {
+		if l := query(t, bo.House, marketapi.ListingsRoute, marketapi.ListingsRequest{Mine: true}).Listings[0]; l.Shared != want {
 			t.Errorf("after %q, shared is %v", fields, l.Shared)
 		}
 		return page

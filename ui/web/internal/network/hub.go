@@ -16,6 +16,8 @@ import (
 	"coop/node/start"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -55,7 +57,7 @@ type hubStatus struct {
 	MayInvite  bool
 	HasPhrase  bool // whether its recovery phrase has yet to be written down
 	Alone      bool // whether no other co-op has joined
-	Applicants []api.Newcomer
+	Applicants []peopleapi.Newcomer
 	Admissions []admission
 }
 
@@ -107,7 +109,7 @@ func readHub(visit *kit.Request, link network.Link) (h hubStatus) {
 }
 
 func (h *hubStatus) fill(hub *api.Presenter) {
-	status, _ := api.StatusRoute.Answer(hub, api.StatusRequest{})
+	status, _ := allapi.StatusRoute.Answer(hub, allapi.StatusRequest{})
 	if !status.Joined {
 		h.Verification = status.VerificationCode
 		h.Refusal = status.ShutOut
@@ -134,7 +136,7 @@ func (h *hubStatus) fill(hub *api.Presenter) {
 	for _, p := range hub.OpenProposals() {
 		if len(p.Effects) == 1 && p.Effects[0].Kind == proposal.EffectMembers && decide.AwaitsVote(hub.View, *p) {
 			var names []string
-			for _, who := range hub.People(p.Effects[0].Members) {
+			for _, who := range peopleapi.People(hub, p.Effects[0].Members) {
 				names = append(names, who.Name)
 			}
 			h.Admissions = append(h.Admissions, admission{p.ID, p.Title, strings.Join(names, ", ")})
@@ -156,7 +158,7 @@ func joinedHub(v *kit.Request) (h hubStatus, err error) {
 }
 
 func clientOf(v *kit.Request, hub *node.Node) *api.Client {
-	return api.Direct(api.New(hub, v.Language, api.Process{}))
+	return api.Direct(allapi.New(hub, v.Language, api.Process{}))
 }
 
 // signInHub is like [kit.Request.Do] for a command in the network.

@@ -7,23 +7,25 @@ import (
 	"coop/crdt/rules/listing"
 	"coop/node/service/networks"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/networkapi"
 	"coop/ui/web/internal/kit"
 )
 
 // listingPage shows a listing from another co-op.
 type listingPage struct {
-	api.Listing
-	Network api.NetworkResponse
+	marketapi.Listing
+	Network networkapi.NetworkResponse
 	PayLink string // empty unless it is an offer that costs something
 }
 
 func showListing(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	var d listingPage
-	d.Listing, err = api.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d.Listing, err = marketapi.ListingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil || d.Address == "" {
 		return kit.Page{Redirect: "/offers/" + d.ID.String()}, err
 	}
-	d.Network, err = api.NetworkRoute.Answer(pr, api.WhoRequest{})
+	d.Network, err = networkapi.NetworkRoute.Answer(pr, api.WhoRequest{})
 	price, _ := listing.ParsePrice(d.Price, "")
 	q := url.Values{"to": {d.Address}}
 	switch typed := price.From + " " + price.Unit; {

@@ -10,11 +10,12 @@ import (
 	"coop/node/outside"
 	"coop/node/service/networks"
 	"coop/ui/api"
+	"coop/ui/api/networkapi"
 	"coop/ui/web/internal/kit"
 )
 
 type networkPage struct {
-	api.NetworkResponse
+	networkapi.NetworkResponse
 	MayPay     bool
 	Oversees   bool
 	Correction string // the form that books the difference to the network's books, or ""
@@ -29,7 +30,7 @@ func showNetwork(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if !outside.InUse(&pr.State.Acts) && pr.Seat.Network != "" {
 		return kit.Page{Redirect: setupPath}, nil
 	}
-	a, err := api.NetworkRoute.Answer(pr, api.WhoRequest{})
+	a, err := networkapi.NetworkRoute.Answer(pr, api.WhoRequest{})
 	d := networkPage{NetworkResponse: a, MayPay: !a.Closed && !pr.State.Network.Homes.Has(pr.Me.ID)}
 	d.Oversees = networks.OverseesNetwork(pr.View)
 	link, _ := pr.State.Network.Link()

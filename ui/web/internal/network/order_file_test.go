@@ -11,6 +11,8 @@ import (
 	"coop/node/service/orders"
 	"coop/node/service/sales"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/storefront"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -18,7 +20,7 @@ import (
 
 func query[Q, A any](t *testing.T, h *nodetest.House, r api.Route[Q, A], q Q) A {
 	t.Helper()
-	a, err := api.Call(t.Context(), api.Direct(api.New(h.Node, words.English, api.Process{})), r, q)
+	a, err := api.Call(t.Context(), api.Direct(allapi.New(h.Node, words.English, api.Process{})), r, q)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +35,7 @@ func orderFileForm(t *testing.T, covered map[string]bool) {
 		{Code: "b", Name: "=Bread, rye", Price: "4.50", Add: "50"}, {Name: "Flour", Weighed: true, Price: "2", Add: "9"},
 	}})
 	nodetest.AwaitSame(bakery)
-	site, list := query(t, bakery, api.PublicSiteRoute, api.Nothing{}), httptest.NewRecorder()
+	site, list := query(t, bakery, ordersapi.PublicSiteRoute, api.Nothing{}), httptest.NewRecorder()
 	storefront.New(site, nil).ServeHTTP(list, httptest.NewRequest(http.MethodGet, "/price-list.csv", nil))
 
 	buyer := nodetest.Found(t, nodetest.NewStreet(), "Bo", "hour", "euro")
@@ -42,7 +44,7 @@ func orderFileForm(t *testing.T, covered map[string]bool) {
 	buyer.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{
 		{Code: site.Products[0].Key, Count: "3"}, {Code: site.Products[1].Key, Count: "1.5"},
 	}})
-	file := query(t, buyer, api.OrderFileRoute, api.OrderFileRequest{ID: id, DecimalComma: true}).File
+	file := query(t, buyer, ordersapi.OrderFileRoute, ordersapi.OrderFileRequest{ID: id, DecimalComma: true}).File
 	bakery.Refuses(sales.ImportSale{File: list.Body.Bytes()}, "sale/not-an-order")
 	bakery.Refuses(sales.ImportSale{File: bytes.Replace(file, []byte("4,50"), []byte("4,00"), 1)}, "import/row", "file-price")
 
@@ -55,7 +57,7 @@ func orderFileForm(t *testing.T, covered map[string]bool) {
 	_ = form.Close()
 	resp, err := ana.Client.Post(ana.BaseURL+"/order-file", form.FormDataContentType(), &body)
 	webtest.WantText(t, ana.Read(resp, err, http.StatusOK), "=Bread, rye", "€16.50")
-	workbook := query(t, buyer, api.OrderFileRoute, api.OrderFileRequest{ID: id, Format: "xlsx"}).File
+	workbook := query(t, buyer, ordersapi.OrderFileRoute, ordersapi.OrderFileRequest{ID: id, Format: "xlsx"}).File
 	bakery.Refuses(sales.ImportSale{File: workbook}, "sale/twice")
 	covered["importOrderFile"] = true
 }

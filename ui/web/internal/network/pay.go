@@ -10,6 +10,8 @@ import (
 	"coop/node/outside"
 	"coop/node/service/payments"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/networkapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -17,15 +19,15 @@ import (
 // payPage is the form for a payment to an address, and its review.
 type payPage struct {
 	To, Amount, Unit string
-	Note, Day        string               // as typed
-	TakesNote        bool                 // a payment in the network itself has none
-	Preview          *api.PreviewResponse // nil for the form
+	Note, Day        string                    // as typed
+	TakesNote        bool                      // a payment in the network itself has none
+	Preview          *booksapi.PreviewResponse // nil for the form
 	Echo             *shared.HoursEcho
 	Repeated         bool // whether the user has just paid the same amount to the same address
 }
 
 func showPayForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	a, err := api.NetworkRoute.Answer(pr, api.WhoRequest{})
+	a, err := networkapi.NetworkRoute.Answer(pr, api.WhoRequest{})
 	d := payPage{
 		To: r.FormValue("to"), Amount: r.FormValue("amount"), Unit: a.Unit,
 		Note: r.FormValue("note"), Day: r.FormValue("day"), TakesNote: !pr.State.People.IsNetwork(),
@@ -50,7 +52,8 @@ func (d *payPage) loadReview(pr *api.Presenter) error {
 	}
 	link, _ := pr.State.Network.Link()
 	payee := cmp.Or(link.Account, pr.State.People.Coop) // in the network itself, it bears no levy
-	p, err := api.PreviewRoute.Answer(pr, api.PreviewRequest{Who: payee.String(), Amount: d.Amount, Unit: d.Unit})
+	p, err := booksapi.PreviewRoute.Answer(pr,
+		booksapi.PreviewRequest{Who: payee.String(), Amount: d.Amount, Unit: d.Unit})
 	d.To = peers.Format(at)
 	d.Preview = &p
 	d.Echo = shared.EchoHours(pr, d.Amount, d.Unit)

@@ -5,6 +5,7 @@ import (
 
 	"coop/internal/lab/nodetest"
 	"coop/ui/api"
+	"coop/ui/api/networkapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -13,7 +14,7 @@ func TestApprovalThatPaysNothingSaysSo(t *testing.T) {
 	v := newValley(t)
 	nodetest.Decide([]string{"bylaw:max-balance/hour=1"}, v.ana, v.bo)
 	v.requestForAna()
-	request := query(t, v.bo, api.NetworkRoute, api.WhoRequest{}).Requests[0]
+	request := query(t, v.bo, networkapi.NetworkRoute, api.WhoRequest{}).Requests[0]
 	bo := webtest.OpenAsMember(t, v.bo)
 	webtest.WantText(t, bo.Post("/network", "do", "approve", "id", request.ID.String()), want)
 	nodetest.AwaitSame(v.ana, v.bo)

@@ -18,6 +18,9 @@ import (
 	"coop/node/start"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -72,7 +75,7 @@ func newSetupPage(pr *api.Presenter, r *kit.Request) setupPage {
 	}
 	if linked && !link.Closed {
 		d.Network = link.Terms.Name
-		d.Delegates = pr.People(link.Terms.Delegates)
+		d.Delegates = peopleapi.People(pr, link.Terms.Delegates)
 		present := map[record.ID]bool{pr.Me.ID: true}
 		for by := range outside.Reports(&pr.State.Acts) {
 			present[by] = true
@@ -207,7 +210,8 @@ func applyFromHome(v *kit.Request, hub *node.Node) error {
 	if v.Typed("from-home") == "" {
 		return nil
 	}
-	_, err := api.Call(v.Context(), clientOf(v, hub), api.SetFromHomeRoute, api.SetFromHomeRequest{On: true})
+	_, err := api.Call(v.Context(), clientOf(v, hub), computerapi.SetFromHomeRoute,
+		computerapi.SetFromHomeRequest{On: true})
 	return err
 }
 
@@ -220,11 +224,11 @@ func createCode(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	q := api.InviteRequest{Uses: coopsPerInvitation, Asks: true}
+	q := peopleapi.InviteRequest{Uses: coopsPerInvitation, Asks: true}
 	if v.Typed("do") == "device" {
-		q = api.InviteRequest{Uses: 1, Device: true}
+		q = peopleapi.InviteRequest{Uses: 1, Device: true}
 	}
-	made, err := api.Call(v.IdempotentContext(), clientOf(v, hub.node), api.InviteRoute, q)
+	made, err := api.Call(v.IdempotentContext(), clientOf(v, hub.node), peopleapi.InviteRoute, q)
 	if err == nil {
 		v.Result = &handedCode{Text: made.Code, ForDevice: q.Device}
 	}
@@ -243,7 +247,7 @@ func admitCoop(visit *kit.Request) (string, error) {
 	}
 	var cmd decide.OpenProposal
 	unread := hub.node.Read(visit.Context(), func(v *view.View) {
-		cmd, err = api.NewPresenter(v, visit.Speaker()).MembersProposal([]string{made.Admitted.ID.String()})
+		cmd, err = allapi.MembersProposal(api.NewPresenter(v, visit.Speaker()), []string{made.Admitted.ID.String()})
 	})
 	if err := cmp.Or(unread, err); err != nil {
 		return "", err
@@ -258,7 +262,8 @@ func admitCoop(visit *kit.Request) (string, error) {
 func refuseCoop(v *kit.Request) (string, error) {
 	hub, err := joinedHub(v)
 	if err == nil {
-		_, err = api.Call(v.Context(), clientOf(v, hub.node), api.RefuseRoute, api.RefuseRequest{Who: v.Typed("id")})
+		_, err = api.Call(v.Context(), clientOf(v, hub.node), peopleapi.RefuseRoute,
+			peopleapi.RefuseRequest{Who: v.Typed("id")})
 	}
 	return "", err
 }

@@ -15,6 +15,7 @@ import (
 	"coop/node/start"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web"
 	"coop/ui/web/internal/webtest"
 )
@@ -186,7 +187,7 @@ func TestApproverIsToldThatARequestRestsOnTheDelegatesWord(t *testing.T) {
 func TestReceiptNamesThePayeesAddress(t *testing.T) {
 	v := newValley(t)
 	id := v.bo.Does(payments.Pay{Who: teacher, Amount: "1"})
-	if got := query(t, v.bo, api.PaymentRoute, api.IDRequest{ID: id.String()}).Address; got != teacher {
+	if got := query(t, v.bo, booksapi.PaymentRoute, api.IDRequest{ID: id.String()}).Address; got != teacher {
 		t.Errorf("the payee is %q", got)
 	}
 	webtest.WantNoText(t, webtest.OpenAsMember(t, v.bo).Get("/payments/"+id.String()), "Ring")

@@ -19,6 +19,8 @@ import (
 	"coop/node/service/networks"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/networkapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -57,7 +59,7 @@ func newTermsForm(pr *api.Presenter, unit, networkUnit string, delegates []recor
 			fit = append(fit, id)
 		}
 	}
-	f.People = pr.People(fit)
+	f.People = peopleapi.People(pr, fit)
 	slices.SortFunc(f.People, func(a, b api.Who) int {
 		return cmp.Compare(view.PlainName(a.Name), view.PlainName(b.Name))
 	})
@@ -83,7 +85,7 @@ func firstTerms(pr *api.Presenter, hub hubStatus) termsForm {
 
 // changePage proposes other terms, or leaving.
 type changePage struct {
-	api.NetworkResponse
+	networkapi.NetworkResponse
 	Terms   termsForm
 	Vote    *record.ID     // an open vote on the terms, or nil
 	Warning *api.Localized // what closing the account would leave unsettled, or nil
@@ -95,7 +97,7 @@ func newChangePage(pr *api.Presenter) (d changePage, link network.Link, err erro
 	if !linked {
 		return d, link, reason.New("outside/none")
 	}
-	d.NetworkResponse, err = api.NetworkRoute.Answer(pr, api.WhoRequest{})
+	d.NetworkResponse, err = networkapi.NetworkRoute.Answer(pr, api.WhoRequest{})
 	d.Vote = openTermsVote(pr)
 	return d, link, err
 }

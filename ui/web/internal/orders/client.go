@@ -12,6 +12,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -47,7 +48,7 @@ func checkPlanner(pr *api.Presenter) error {
 
 // clientsPage lists the clients, and the listings that are or can become the co-op's own offers.
 type clientsPage struct {
-	api.ClientsResponse
+	ordersapi.ClientsResponse
 	Offers []serviceOffer
 }
 
@@ -59,7 +60,7 @@ type serviceOffer struct {
 
 func showClients(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	var d clientsPage
-	d.ClientsResponse, err = api.ClientsRoute.Answer(pr, api.ClientsRequest{All: r.Query("all") != ""})
+	d.ClientsResponse, err = ordersapi.ClientsRoute.Answer(pr, ordersapi.ClientsRequest{All: r.Query("all") != ""})
 	for id := range pr.State.Sales.Public.All() {
 		l, listed := pr.State.Listings.Get(id)
 		owner, _ := pr.State.People.Person(l.Owner)
@@ -75,20 +76,20 @@ func offerService(v *kit.Request) (string, error) {
 }
 
 func showClient(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	c, err := api.ClientRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	c, err := ordersapi.ClientRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "client", Title: "{0}", TitleArg: c.Name, Data: c, Style: "hours"}, err
 }
 
 // clientForm adds or edits a client.
 type clientForm struct {
-	api.ClientAccount
+	ordersapi.ClientAccount
 	New  bool
 	Note string // what a customer wrote with their booking
 }
 
 func showClientForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if id := r.PathValue("id"); id != "" {
-		c, err := api.ClientRoute.Answer(pr, api.IDRequest{ID: id})
+		c, err := ordersapi.ClientRoute.Answer(pr, api.IDRequest{ID: id})
 		d := clientForm{ClientAccount: c.ClientAccount}
 		return kit.Page{Template: "client-form", Title: "Edit client", Data: d, Style: "hours"}, err
 	}
@@ -124,7 +125,7 @@ func saveClient(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	c, err := kit.Call(v, api.ClientRoute, api.IDRequest{ID: cmd.Client})
+	c, err := kit.Call(v, ordersapi.ClientRoute, api.IDRequest{ID: cmd.Client})
 	if booking := v.Query("booking"); booking != "" {
 		return "/jobs/new?" + url.Values{"booking": {booking}, "client": {c.ID.String()}}.Encode(), err
 	}

@@ -11,6 +11,7 @@ import (
 	"coop/node/service/work"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -26,7 +27,7 @@ type weekPage struct {
 
 type planDay struct {
 	Day    string
-	Visits []api.Visit
+	Visits []ordersapi.Visit
 }
 
 // workerOption is someone who can be assigned.
@@ -49,7 +50,7 @@ func workerOptions(pr *api.Presenter, assigned []api.Who) (all []workerOption) {
 }
 
 func showWeek(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	week, err := api.WeekRoute.Answer(pr, api.WeekRequest{Day: r.Query("day"), Who: r.Query("who")})
+	week, err := ordersapi.WeekRoute.Answer(pr, ordersapi.WeekRequest{Day: r.Query("day"), Who: r.Query("who")})
 	monday := kit.Frame{}.EntryDay(week.Monday)
 	after := func(days int) string { return monday.AddDate(0, 0, days).Format(time.DateOnly) }
 	d := weekPage{
@@ -59,7 +60,9 @@ func showWeek(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	const workdays = 5
 	for i := range 7 {
 		day := planDay{Day: after(i)}
-		day.Visits = slices.DeleteFunc(slices.Clone(week.Visits), func(x api.Visit) bool { return x.Day != day.Day })
+		day.Visits = slices.DeleteFunc(slices.Clone(week.Visits), func(x ordersapi.Visit) bool {
+			return x.Day != day.Day
+		})
 		if i < workdays || len(day.Visits) > 0 {
 			d.Days = append(d.Days, day)
 		}
@@ -69,7 +72,7 @@ func showWeek(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // jobPage is a job with the form that plans it.
 type jobPage struct {
-	api.JobResponse
+	ordersapi.JobResponse
 	New      bool
 	MayPlan  bool
 	Starting string // the day from which a change applies by default
@@ -118,10 +121,10 @@ func showNewJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // showJob lists a job's first visits, and the later ones that need attention.
 func showJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	j, err := api.JobRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	j, err := ordersapi.JobRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	const alwaysShown = 10
 	later := j.Visits[min(len(j.Visits), alwaysShown):]
-	j.Visits = append(j.Visits[:len(j.Visits)-len(later)], slices.DeleteFunc(later, func(x api.Visit) bool {
+	j.Visits = append(j.Visits[:len(j.Visits)-len(later)], slices.DeleteFunc(later, func(x ordersapi.Visit) bool {
 		return len(x.Workers) > 0 && len(x.Declined)+len(x.Clashes) == 0 && !x.Cancelled
 	})...)
 	d := jobPage{
@@ -166,15 +169,15 @@ func saveJob(v *kit.Request) (string, error) {
 
 // visitPage is one visit, with what its workers need to know and the forms for them and for planners.
 type visitPage struct {
-	api.VisitResponse
-	Account         api.ClientResponse
+	ordersapi.VisitResponse
+	Account         ordersapi.ClientResponse
 	Options         []workerOption
 	Recordable      []api.Who // those for whom the user can record hours, the likeliest first
 	Mine, IDeclined bool
 }
 
 func showVisit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	x, err := api.VisitRoute.Answer(pr, api.VisitRequest{Job: r.PathValue("id"), Date: r.PathValue("day")})
+	x, err := ordersapi.VisitRoute.Answer(pr, ordersapi.VisitRequest{Job: r.PathValue("id"), Date: r.PathValue("day")})
 	if err != nil {
 		return kit.Page{}, err
 	}
@@ -183,7 +186,7 @@ func showVisit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		return slices.ContainsFunc(all, func(o api.Who) bool { return o.ID == who.ID })
 	}
 	recorded := func(who api.Who) bool {
-		return slices.ContainsFunc(x.Entries, func(e api.HoursEntry) bool { return e.Who.ID == who.ID })
+		return slices.ContainsFunc(x.Entries, func(e ordersapi.HoursEntry) bool { return e.Who.ID == who.ID })
 	}
 	d := visitPage{
 		VisitResponse: x, Options: workerOptions(pr, x.Workers), Mine: among(x.Workers, me) && !recorded(me),
@@ -200,7 +203,7 @@ func showVisit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		}
 	}
 	d.Recordable = append(d.Recordable, others...)
-	d.Account, err = api.ClientRoute.Answer(pr, api.IDRequest{ID: x.Client.ID.String()})
+	d.Account, err = ordersapi.ClientRoute.Answer(pr, api.IDRequest{ID: x.Client.ID.String()})
 	return kit.Page{Template: "job-visit", Title: "{0}", TitleArg: x.Client.Title, Data: d, Style: "hours"}, err
 }
 

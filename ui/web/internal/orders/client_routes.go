@@ -4,7 +4,7 @@ import (
 	"coop/crdt/rules/menu"
 	"coop/node/service/work"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -67,7 +67,7 @@ var clientSubject = kit.Subject{
 			work.TaskStaffVisit: {Tab: weekPath, Heading: f.Say("Jobs"), Action: f.Say("View job"), MorePath: weekPath},
 			work.TaskPlanBooking: {
 				Tab: weekPath, Heading: f.Say("Bookings to plan"), Action: f.Say("Plan job"),
-				Path: func(t api.Task) string { return "/jobs/new?booking=" + t.About.ID.String() },
+				Path: func(t allapi.Task) string { return "/jobs/new?booking=" + t.About.ID.String() },
 			},
 		}
 	},

@@ -12,6 +12,7 @@ import (
 	"coop/internal/alphabet"
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -23,14 +24,14 @@ const (
 
 // hoursPage has the form for hours worked, the entries to confirm, a page of all entries, and the totals.
 type hoursPage struct {
-	api.HoursResponse
-	Query     api.HoursRequest
-	ToConfirm [][]api.HoursEntry // by worker
-	Many      bool               // whether they are too many to show at once
-	Visits    []api.Visit        // those that lack the user's hours
+	ordersapi.HoursResponse
+	Query     ordersapi.HoursRequest
+	ToConfirm [][]ordersapi.HoursEntry // by worker
+	Many      bool                     // whether they are too many to show at once
+	Visits    []ordersapi.Visit        // those that lack the user's hours
 	Clients   []api.Who
 	Prices    []invoice.Price // see [pricesForHours]
-	Totals    api.HoursTotalsResponse
+	Totals    ordersapi.HoursTotalsResponse
 	Today     string
 	Week      []workedDay // the user's, from Monday
 	WeekTotal string
@@ -71,33 +72,33 @@ type shiftHours struct {
 
 func showHours(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	query := r.URL.Query()
-	d := hoursPage{Today: r.Today(), MayAdd: pr.Me.Full(), Query: api.HoursRequest{
+	d := hoursPage{Today: r.Today(), MayAdd: pr.Me.Full(), Query: ordersapi.HoursRequest{
 		Who: query.Get("who"), Search: query.Get("q"), Page: api.Page{After: query.Get("after"), Limit: hoursPerPage},
 	}}
-	if d.HoursResponse, err = api.HoursRoute.Answer(pr, d.Query); err != nil {
+	if d.HoursResponse, err = ordersapi.HoursRoute.Answer(pr, d.Query); err != nil {
 		return out, err
 	}
 	d.addWeek(pr, r)
 	d.Filtered = slices.ContainsFunc([]string{"who", "q", "after", "from", "to"}, query.Has)
-	waiting, waitingErr := api.HoursRoute.Answer(pr,
-		api.HoursRequest{ToConfirm: true, Page: api.Page{Limit: maxToConfirm}})
+	waiting, waitingErr := ordersapi.HoursRoute.Answer(pr,
+		ordersapi.HoursRequest{ToConfirm: true, Page: api.Page{Limit: maxToConfirm}})
 	d.ToConfirm, d.Many = byWorker(waiting.Entries), len(waiting.Entries) > hoursPerPage
 	if pr.UsesClients() {
-		week, _ := api.WeekRoute.Answer(pr, api.WeekRequest{ToRecord: true}) // fails only for a bad filter
+		week, _ := ordersapi.WeekRoute.Answer(pr, ordersapi.WeekRequest{ToRecord: true}) // fails only for a bad filter
 		d.Visits, d.Clients = week.Visits, clientOptions(pr, nil)
 		slices.Reverse(d.Visits)
 		d.Prices = pricesForHours(pr)
 	}
-	d.Totals, err = api.HoursTotalsRoute.Answer(pr,
-		api.HoursTotalsRequest{From: query.Get("from"), To: query.Get("to")})
+	d.Totals, err = ordersapi.HoursTotalsRoute.Answer(pr,
+		ordersapi.HoursTotalsRequest{From: query.Get("from"), To: query.Get("to")})
 	err = cmp.Or(err, waitingErr, d.addPeople(pr))
 	return kit.Page{Template: "hours", Title: "Hours worked", Data: d, Style: "hours"}, err
 }
 
 // byWorker groups entries by the worker's name, and sorts them by day.
-func byWorker(all []api.HoursEntry) (groups [][]api.HoursEntry) {
+func byWorker(all []ordersapi.HoursEntry) (groups [][]ordersapi.HoursEntry) {
 	slices.Reverse(all)
-	slices.SortStableFunc(all, func(a, b api.HoursEntry) int {
+	slices.SortStableFunc(all, func(a, b ordersapi.HoursEntry) int {
 		return cmp.Or(alphabet.Compare(a.Who.Name, b.Who.Name), a.Who.ID.Compare(b.Who.ID), cmp.Compare(a.Day, b.Day))
 	})
 	for i, e := range all {
@@ -142,13 +143,13 @@ func (d *hoursPage) addPeople(pr *api.Presenter) error {
 
 // hoursEntryPage is one entry, with the clients that a correction can choose from.
 type hoursEntryPage struct {
-	api.HoursEntryResponse
+	ordersapi.HoursEntryResponse
 	Clients []api.Who
 	Prices  []invoice.Price
 }
 
 func showHoursEntry(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	e, err := api.HoursEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	e, err := ordersapi.HoursEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	d := hoursEntryPage{e, clientOptions(pr, e.Client), pricesForHours(pr)}
 	return kit.Page{Template: "hours-entry", Title: "Hours worked", Data: d, Style: "hours"}, err
 }

@@ -13,6 +13,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
 )
@@ -22,33 +23,34 @@ const maxPastOrders = 30
 
 // ordersPage lists the orders.
 type ordersPage struct {
-	Active, Past []api.Order
+	Active, Past []ordersapi.Order
 	Next         string // the cursor of the next page of past orders
 	MayManage    bool
-	Repeating    []api.Order        // the latest order of each repeating one
+	Repeating    []ordersapi.Order  // the latest order of each repeating one
 	Unsaved      map[record.ID]bool // the orders in which the basket has unsaved changes
 	HasPickups   bool
 	HasDates     bool // whether a deadline or a pickup is coming
 }
 
 func listOrders(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	active, err := api.OrdersRoute.Answer(pr, api.OrdersRequest{Active: true, Page: api.Page{Limit: order.MaxActive}})
+	active, err := ordersapi.OrdersRoute.Answer(pr,
+		ordersapi.OrdersRequest{Active: true, Page: api.Page{Limit: order.MaxActive}})
 	if err != nil {
 		return out, err
 	}
 	page := api.Page{After: r.FormValue("after"), Limit: maxPastOrders + len(active.Orders)}
-	all, err := api.OrdersRoute.Answer(pr, api.OrdersRequest{Page: page})
+	all, err := ordersapi.OrdersRoute.Answer(pr, ordersapi.OrdersRequest{Page: page})
 	d := ordersPage{Active: active.Orders, Next: all.Next, MayManage: pr.State.People.MayBuy(pr.Me)}
-	d.Past = slices.DeleteFunc(all.Orders, func(o api.Order) bool {
-		return slices.ContainsFunc(d.Active, func(a api.Order) bool { return a.ID == o.ID })
+	d.Past = slices.DeleteFunc(all.Orders, func(o ordersapi.Order) bool {
+		return slices.ContainsFunc(d.Active, func(a ordersapi.Order) bool { return a.ID == o.ID })
 	})
 	d.Unsaved = map[record.ID]bool{}
 	for o := range pr.State.Orders.Active() {
 		d.Unsaved[o.ID] = hasUnsaved(pr, r, o)
 	}
-	d.Repeating, d.HasDates = pr.RepeatingOrders(), len(orders.OrderDates(pr.View)) > 0
+	d.Repeating, d.HasDates = ordersapi.RepeatingOrders(pr), len(orders.OrderDates(pr.View)) > 0
 	d.HasPickups = pr.SeesAll() && slices.ContainsFunc(slices.Concat(d.Active, d.Past),
-		func(o api.Order) bool { return o.Pickup != nil })
+		func(o ordersapi.Order) bool { return o.Pickup != nil })
 	return kit.Page{Template: "orders", Title: "Orders", Data: d, Live: "orders", Style: orderStyle}, err
 }
 
@@ -56,8 +58,8 @@ func listOrders(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 type newOrderPage struct {
 	Supplier        order.Supplier
 	Articles        int
-	Last            api.Order // the supplier's previous order, whose terms are offered again
-	Markup, Minimum string    // those of Last, for their fields
+	Last            ordersapi.Order // the supplier's previous order, whose terms are offered again
+	Markup, Minimum string          // those of Last, for their fields
 	orderChoices
 	Shown map[string]string // empty, because a new order does not repeat at first
 }
@@ -102,7 +104,7 @@ func showOrderForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 		return out, err
 	}
 	d.orderChoices, d.Articles = choicesFor(pr, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
-	recent, err := api.OrdersRoute.Answer(pr, api.OrdersRequest{})
+	recent, err := ordersapi.OrdersRoute.Answer(pr, ordersapi.OrdersRequest{})
 	for _, o := range slices.Backward(recent.Orders) {
 		if o.Supplier != nil && o.Supplier.ID == d.Supplier.ID {
 			d.Last, d.Markup, d.Minimum = o, r.FormatInputUnlessZero(o.Markup), r.FormatInputUnlessZero(o.Minimum)
@@ -138,7 +140,7 @@ func changeOrder(v *kit.Request, cmd command.Command, done template.HTML) (strin
 }
 
 func showOrder(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	o, err := api.OrderRoute.Answer(pr, api.OrderRequest{ID: r.PathValue("id")})
+	o, err := ordersapi.OrderRoute.Answer(pr, ordersapi.OrderRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return out, err
 	}
@@ -174,8 +176,8 @@ func dropSuspended(v *kit.Request) (string, error) {
 
 // orderListsPage shows one list of an order for printing.
 type orderListsPage struct {
-	api.OrderResponse
-	List        string // one of [api.OrderLists]
+	ordersapi.OrderResponse
+	List        string // one of [ordersapi.OrderLists]
 	Ticks       map[record.ID]*tick
 	ForSupplier string // see [supplierNote]
 }
@@ -183,16 +185,16 @@ type orderListsPage struct {
 func showOrderLists(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := orderListsPage{List: cmp.Or(r.FormValue("list"), "supplier")}
 	if format := r.FormValue("save"); format != "" {
-		file, err := api.OrderFileRoute.Answer(pr,
-			api.OrderFileRequest{ID: r.PathValue("id"), List: d.List, Format: format,
+		file, err := ordersapi.OrderFileRoute.Answer(pr,
+			ordersapi.OrderFileRequest{ID: r.PathValue("id"), List: d.List, Format: format,
 				DecimalComma: r.WritesDecimalComma()})
 		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, err
 	}
-	if !slices.Contains(api.OrderLists(), d.List) {
-		return out, reason.New("order/list", d.List, api.OrderLists())
+	if !slices.Contains(ordersapi.OrderLists(), d.List) {
+		return out, reason.New("order/list", d.List, ordersapi.OrderLists())
 	}
-	d.OrderResponse, err = api.OrderRoute.Answer(pr,
-		api.OrderRequest{ID: r.PathValue("id"), Members: d.List != "supplier"})
+	d.OrderResponse, err = ordersapi.OrderRoute.Answer(pr,
+		ordersapi.OrderRequest{ID: r.PathValue("id"), Members: d.List != "supplier"})
 	d.ForSupplier = supplierNote(pr, d.Order)
 	if d.List == "members" {
 		d.Ticks = ticksOf(pr, d.ID)
@@ -201,7 +203,7 @@ func showOrderLists(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 }
 
 // Status words the stage of an order.
-func (f orderHelpers) Status(o api.Order) template.HTML {
+func (f orderHelpers) Status(o ordersapi.Order) template.HTML {
 	switch o.Status {
 	case order.Incomplete.String():
 		return f.Say("Articles are still arriving")

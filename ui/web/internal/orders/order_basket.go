@@ -16,14 +16,15 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // basketPage is the ordering page. See order_basket_form.go for its fields.
 type basketPage struct {
-	api.OrderResponse
-	api.ArticlesRequest
-	Debts      []api.OrderDebt // what the user has yet to accept or dispute
+	ordersapi.OrderResponse
+	ordersapi.ArticlesRequest
+	Debts      []ordersapi.OrderDebt // what the user has yet to accept or dispute
 	Categories []string
 	Rows       []basketRow // the articles on this page
 	Carried    []kit.Field // the fields of the touched lines that are on other pages
@@ -41,7 +42,7 @@ type basketPage struct {
 
 // basketRow is an article with the values of its fields.
 type basketRow struct {
-	api.OrderArticle
+	ordersapi.OrderArticle
 	lineFields
 	Was     string        // see [wasField]
 	Heading template.HTML // set if it begins a group
@@ -52,16 +53,16 @@ type basketRow struct {
 // InCases reports whether the supplier sells the article in larger amounts than members order.
 func (r basketRow) InCases() bool { return r.Case != r.Step }
 
-func newBasketPage(pr *api.Presenter, r *kit.Request, all api.OrderResponse) (d basketPage) {
+func newBasketPage(pr *api.Presenter, r *kit.Request, all ordersapi.OrderResponse) (d basketPage) {
 	o, _ := pr.State.Orders.Orders.Get(all.ID)
-	d.Debts = pr.OpenDebts()
+	d.Debts = ordersapi.OpenDebts(pr)
 	touched := unsavedLines(pr, r, o)
 	waiting, hidden := readUnsentLines(pr, r, o, touched)
 	saved, had := pr.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: pr.Me.ID})
 	d.ArticlesRequest = articleSelection(r, had || len(touched)+len(waiting) > 0)
 	stepped := applyStep(r, pr, o, touched)
 	if r.Err != nil && r.Err.Code == codePricesChanged {
-		d.ArticlesRequest = api.ArticlesRequest{Only: api.OnlyMine, Page: 1} // it shows the new prices
+		d.ArticlesRequest = ordersapi.ArticlesRequest{Only: ordersapi.OnlyMine, Page: 1} // it shows the new prices
 	}
 	if codes := touched.dropUnoffered(pr, o); codes != nil {
 		r.Err = r.LocalizeError(pr.Error(reason.New("order/no-longer-offered", codes)))
@@ -71,7 +72,7 @@ func newBasketPage(pr *api.Presenter, r *kit.Request, all api.OrderResponse) (d 
 	unsigned := waiting.with(touched)
 	d.OrderResponse = all
 	d.Also = strings.Join(slices.Sorted(maps.Keys(unsigned)), "\n")
-	_ = pr.SelectArticles(&d.OrderResponse, d.ArticlesRequest) // the selection is always valid
+	_ = ordersapi.SelectArticles(pr, &d.OrderResponse, d.ArticlesRequest) // the selection is always valid
 	d.Categories, d.Page, d.Renew = d.Found.Categories, d.Found.Page, renewalDigest(pr, o)
 
 	unit, _ := pr.State.People.Unit(o.Unit)
@@ -103,7 +104,7 @@ func newBasketPage(pr *api.Presenter, r *kit.Request, all api.OrderResponse) (d 
 			row.Total = ledger.FormatAmount(n, unit)
 		}
 		row.Open = row.InCases() && (a.Code == stepped ||
-			(d.Only == api.OnlyMine && a.Filling != "" && row.Extra == ""))
+			(d.Only == ordersapi.OnlyMine && a.Filling != "" && row.Extra == ""))
 		row.Open = row.Open || (a.Mine != nil && a.Mine.Dropped) // to show its highest price
 		if row.Heading = articleHeading(r, a, d.Categories); i > 0 &&
 			row.Heading == articleHeading(r, d.Articles[i-1], d.Categories) {
@@ -119,7 +120,7 @@ func newBasketPage(pr *api.Presenter, r *kit.Request, all api.OrderResponse) (d 
 }
 
 // articleHeading returns the heading under which an article is listed.
-func articleHeading(v *kit.Request, a api.OrderArticle, categories []string) template.HTML {
+func articleHeading(v *kit.Request, a ordersapi.OrderArticle, categories []string) template.HTML {
 	switch {
 	case a.Recent:
 		return v.Say("You ordered these last time")
@@ -133,21 +134,21 @@ func articleHeading(v *kit.Request, a api.OrderArticle, categories []string) tem
 
 // articleSelection reads the selection from the button that was pressed. A search starts on its first page, and among
 // all articles. Without a button, the page shows the user's basket if they have one.
-func articleSelection(v *kit.Request, hasBasket bool) api.ArticlesRequest {
+func articleSelection(v *kit.Request, hasBasket bool) ordersapi.ArticlesRequest {
 	form := v.URL.Query()
 	if v.PostForm.Has("view") {
 		form = v.PostForm
 	}
-	q := api.ArticlesRequest{Search: strings.TrimSpace(form.Get("q")), Category: form.Get("category")}
+	q := ordersapi.ArticlesRequest{Search: strings.TrimSpace(form.Get("q")), Category: form.Get("category")}
 	view, page, _ := strings.Cut(cmp.Or(form.Get("go"), form.Get("view")), ":")
 	if view == "" && hasBasket && q.Search+q.Category == "" {
-		view = api.OnlyMine
+		view = ordersapi.OnlyMine
 	}
 	switch view {
-	case api.OnlyMine, api.OnlyAlmostFull:
-		q = api.ArticlesRequest{Only: view}
+	case ordersapi.OnlyMine, ordersapi.OnlyAlmostFull:
+		q = ordersapi.ArticlesRequest{Only: view}
 	case "all":
-		q = api.ArticlesRequest{}
+		q = ordersapi.ArticlesRequest{}
 	}
 	q.Page, _ = strconv.Atoi(page) // anything else is the first page
 	q.Page = max(q.Page, 1)

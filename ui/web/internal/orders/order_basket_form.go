@@ -12,6 +12,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -36,7 +37,7 @@ func (l lineFields) was(offer string) string {
 }
 
 // savedFields returns the fields of an article as the user last saved them.
-func savedFields(v *kit.Request, a api.OrderArticle) (l lineFields) {
+func savedFields(v *kit.Request, a ordersapi.OrderArticle) (l lineFields) {
 	if a.Mine == nil {
 		return l
 	}

@@ -10,18 +10,19 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // casesPage is the form for the number of cases.
 type casesPage struct {
-	api.OrderResponse
-	Rows []api.OrderArticle // those that are wanted or ordered, the ones with an unfilled case first
+	ordersapi.OrderResponse
+	Rows []ordersapi.OrderArticle // those that are wanted or ordered, the ones with an unfilled case first
 }
 
 func showCases(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	o, to, err := managedOrder(pr, r, order.Closed)
-	var unfilled, others []api.OrderArticle
+	var unfilled, others []ordersapi.OrderArticle
 	for _, a := range o.Articles {
 		if a.Filling != "" {
 			unfilled = append(unfilled, a)
@@ -64,9 +65,9 @@ const newBasketRows = 4
 
 // enterPage is the choice of a member, and then the form for their basket.
 type enterPage struct {
-	api.OrderResponse
+	ordersapi.OrderResponse
 	People   []api.Who
-	Member   *api.OrderMember
+	Member   *ordersapi.OrderMember
 	Customer bool // whether Member is a customer, to whose basket no article can be added
 	NewRows  []int
 	Doubted  string // see [confirmDoubts]
@@ -77,7 +78,7 @@ func showEnteredBasket(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d, chosen := enterPage{OrderResponse: o}, r.FormValue("who")
 	d.Doubted, _ = r.Result.(string)
 	if o.Status == order.Closed.String() {
-		d.People, chosen = pr.Customers(), basketOwner(pr, o, chosen)
+		d.People, chosen = ordersapi.Customers(pr), basketOwner(pr, o, chosen)
 	} else if o.Members = nil; to == "" && len(withCustomers(pr, o).Members) == 0 { // members change their own
 		to = orderPath(r)
 	}
@@ -86,7 +87,7 @@ func showEnteredBasket(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	for _, who := range d.People {
 		if who.ID.String() == chosen {
-			d.Member = &api.OrderMember{Who: who}
+			d.Member = &ordersapi.OrderMember{Who: who}
 		}
 	}
 	for i, m := range withCustomers(pr, o).Members {
@@ -106,7 +107,7 @@ func showEnteredBasket(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // basketOwner returns the ID under which an order has the goods of the person with an ID, such as their household's.
-func basketOwner(pr *api.Presenter, o api.OrderResponse, id string) string {
+func basketOwner(pr *api.Presenter, o ordersapi.OrderResponse, id string) string {
 	stored, _ := pr.State.Orders.Orders.Get(o.ID)
 	if owner, err := orders.FindBasketOwner(pr.View, stored, id); err == nil {
 		return owner.String()
@@ -138,16 +139,16 @@ func enterBasket(v *kit.Request) (string, error) {
 
 // handOutPage is the choice of an article, and then the form for its portions.
 type handOutPage struct {
-	api.OrderResponse
-	Packings []api.Packing
-	Packing  *api.Packing
+	ordersapi.OrderResponse
+	Packings []ordersapi.Packing
+	Packing  *ordersapi.Packing
 	People   []api.Who // those who have no share of Packing
 	Doubted  string    // see [confirmDoubts]
 }
 
 func showHandOut(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	o, to, err := managedOrder(pr, r, order.Delivered)
-	packed, people := withCustomers(pr, o), pr.Customers()
+	packed, people := withCustomers(pr, o), ordersapi.Customers(pr)
 	for _, m := range packed.Members {
 		if pr.State.Orders.IsCustomer(o.ID, m.Who.ID) {
 			people = append(people, m.Who)
@@ -159,7 +160,7 @@ func showHandOut(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		if p.Code == r.FormValue("article") {
 			d.Packing, d.People = &p, slices.DeleteFunc(people, func(who api.Who) bool {
 				owner := basketOwner(pr, o, who.ID.String())
-				return slices.ContainsFunc(p.Shares, func(s api.Share) bool { return s.Who.ID.String() == owner })
+				return slices.ContainsFunc(p.Shares, func(s ordersapi.Share) bool { return s.Who.ID.String() == owner })
 			})
 		}
 	}

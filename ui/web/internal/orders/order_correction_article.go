@@ -6,6 +6,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -14,11 +15,11 @@ const maxAmendRows = 30
 
 // amendPage is the choice of an article to correct with the form for a new one, or the form for the chosen article.
 type amendPage struct {
-	api.OrderResponse
+	ordersapi.OrderResponse
 	Search  string
-	Found   []api.CorrectableArticle
+	Found   []ordersapi.CorrectableArticle
 	More    bool // whether more articles match
-	Editing *api.CorrectableArticle
+	Editing *ordersapi.CorrectableArticle
 	Fields  articleInputs
 }
 
@@ -34,7 +35,7 @@ func showOrderArticles(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 	}
 	d := amendPage{OrderResponse: o, Search: r.FormValue("q")}
 	if code := r.Query("article"); code != "" {
-		a, err := pr.ArticleToCorrect(o.ID, code)
+		a, err := ordersapi.ArticleToCorrect(pr, o.ID, code)
 		if err != nil {
 			return out, err
 		}
@@ -48,7 +49,7 @@ func showOrderArticles(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 			d.Fields.Per = "kg"
 		}
 	} else {
-		d.Found, d.More = pr.ArticlesToCorrect(o.ID, d.Search, maxAmendRows)
+		d.Found, d.More = ordersapi.ArticlesToCorrect(pr, o.ID, d.Search, maxAmendRows)
 	}
 	return kit.Page{Template: "order-amend", Title: "Change the articles", Data: d, Style: orderStyle}, nil
 }

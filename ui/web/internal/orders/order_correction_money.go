@@ -12,6 +12,7 @@ import (
 	"coop/node/command"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -23,14 +24,14 @@ const (
 
 // adjustPage is the form for refunds and charges after a settlement, or its review.
 type adjustPage struct {
-	api.OrderResponse
-	Money  api.SettlementResponse
+	ordersapi.OrderResponse
+	Money  ordersapi.SettlementResponse
 	People []api.Who // those who have no tab
 	// the initial values of the fields, when they were worked out from an article
 	Filled  map[string]string
-	Article *api.OrderArticle              // the article that they were worked out from
-	Preview *api.AdjustmentPreviewResponse // set for the review
-	Posted  []kit.Field                    // what the review passes on
+	Article *ordersapi.OrderArticle              // the article that they were worked out from
+	Preview *ordersapi.AdjustmentPreviewResponse // set for the review
+	Posted  []kit.Field                          // what the review passes on
 }
 
 func adjustmentOf(v *kit.Request) (orders.AdjustOrder, error) {
@@ -59,15 +60,15 @@ func showAdjustment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 		return kit.Page{Redirect: to}, err
 	}
 	d := adjustPage{OrderResponse: o}
-	if d.Money, err = api.SettlementRoute.Answer(pr, api.IDRequest{ID: o.ID.String()}); err != nil {
+	if d.Money, err = ordersapi.SettlementRoute.Answer(pr, api.IDRequest{ID: o.ID.String()}); err != nil {
 		return out, err
 	}
-	d.People = slices.DeleteFunc(pr.Customers(), func(who api.Who) bool {
-		return slices.ContainsFunc(d.Money.Tabs, func(t api.OrderTab) bool { return t.Who.ID == who.ID })
+	d.People = slices.DeleteFunc(ordersapi.Customers(pr), func(who api.Who) bool {
+		return slices.ContainsFunc(d.Money.Tabs, func(t ordersapi.OrderTab) bool { return t.Who.ID == who.ID })
 	})
 	if r.Reviewing {
 		cmd, _ := adjustmentOf(r) // the review has checked it
-		preview, err := api.AdjustmentPreviewRoute.Answer(pr, cmd)
+		preview, err := ordersapi.AdjustmentPreviewRoute.Answer(pr, cmd)
 		if err != nil {
 			return out, err
 		}
@@ -79,7 +80,7 @@ func showAdjustment(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 			r.Err = r.LocalizeError(pr.Error(err))
 		}
 	}
-	chosen := slices.IndexFunc(o.Articles, func(a api.OrderArticle) bool { return a.Code == r.Typed("article") })
+	chosen := slices.IndexFunc(o.Articles, func(a ordersapi.OrderArticle) bool { return a.Code == r.Typed("article") })
 	if chosen >= 0 && err == nil {
 		d.Article = &o.Articles[chosen]
 	}
@@ -96,7 +97,7 @@ func amountsByArticle(pr *api.Presenter, r *kit.Request) (map[string]string, err
 		cmd.ChargeEach = cmd.RefundEach
 		cmd.RefundEach = ""
 	}
-	preview, err := api.AdjustmentPreviewRoute.Answer(pr, cmd)
+	preview, err := ordersapi.AdjustmentPreviewRoute.Answer(pr, cmd)
 	filled := map[string]string{}
 	for _, l := range preview.Lines {
 		filled[prefix+l.Who.ID.String()] = r.FormatInput(strings.TrimPrefix(l.Amount, "-"))
@@ -116,17 +117,18 @@ func adjustOrder(v *kit.Request) (string, error) {
 
 // owedPage lists the user's debts and, for a buyer, everyone's.
 type owedPage struct {
-	Mine           []api.OrderDebt // unpaid
-	Disputed, Open []api.OrderDebt // for a buyer
-	Ended          []api.OrderDebt
+	Mine           []ordersapi.OrderDebt // unpaid
+	Disputed, Open []ordersapi.OrderDebt // for a buyer
+	Ended          []ordersapi.OrderDebt
 	Next           string
 }
 
 func showOwed(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	buyer := pr.State.People.MayBuy(pr.Me)
-	unpaid, err := api.DebtsRoute.Whole(pr, api.DebtsRequest{Everyone: buyer || pr.State.People.IsOfficer(pr.Me)})
-	all, laterErr := api.DebtsRoute.Answer(pr,
-		api.DebtsRequest{Everyone: buyer, Ended: true, Page: api.Page{After: r.Query("after")}})
+	unpaid, err := ordersapi.DebtsRoute.Whole(pr,
+		ordersapi.DebtsRequest{Everyone: buyer || pr.State.People.IsOfficer(pr.Me)})
+	all, laterErr := ordersapi.DebtsRoute.Answer(pr,
+		ordersapi.DebtsRequest{Everyone: buyer, Ended: true, Page: api.Page{After: r.Query("after")}})
 	d := owedPage{Next: all.Next}
 	for _, debt := range slices.Backward(unpaid.Debts) {
 		if debt.MayAnswer {
@@ -138,7 +140,7 @@ func showOwed(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 			d.Open = append(d.Open, debt)
 		}
 	}
-	d.Ended = slices.DeleteFunc(all.Debts, func(debt api.OrderDebt) bool {
+	d.Ended = slices.DeleteFunc(all.Debts, func(debt ordersapi.OrderDebt) bool {
 		return order.DebtStatus(debt.Status).Unpaid()
 	})
 	return kit.Page{Template: "order-owed", Title: "Owed amounts", Data: d, Style: orderStyle}, cmp.Or(err, laterErr)

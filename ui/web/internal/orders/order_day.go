@@ -11,6 +11,7 @@ import (
 	"coop/node/service/debts"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -51,17 +52,19 @@ func (d supplyDayPage) ToReceive() []dayOrder {
 }
 
 // Unweighed returns the articles whose weights customers' totals still depend on.
-func (o dayOrder) Unweighed() []api.Packing {
-	waits := func(s api.Share) bool { return s.Reference != "" && !s.Recorded && !s.Collected && s.Quantity != "0" }
-	return slices.DeleteFunc(slices.Clone(o.Packings), func(p api.Packing) bool {
+func (o dayOrder) Unweighed() []ordersapi.Packing {
+	waits := func(s ordersapi.Share) bool {
+		return s.Reference != "" && !s.Recorded && !s.Collected && s.Quantity != "0"
+	}
+	return slices.DeleteFunc(slices.Clone(o.Packings), func(p ordersapi.Packing) bool {
 		return !p.Weighed || !slices.ContainsFunc(p.Shares, waits)
 	})
 }
 
 // Reweighable returns the articles of a settled order with the members' portions that can still get a weight.
-func (o dayOrder) Reweighable() (all []api.Packing) {
+func (o dayOrder) Reweighable() (all []ordersapi.Packing) {
 	for _, p := range o.Packings {
-		p.Shares = slices.DeleteFunc(slices.Clone(p.Shares), func(s api.Share) bool {
+		p.Shares = slices.DeleteFunc(slices.Clone(p.Shares), func(s ordersapi.Share) bool {
 			return s.Reference != "" || s.Quantity == "0"
 		})
 		if (p.Weighed || p.MeasuredIn != "") && len(p.Shares) > 0 {
@@ -74,27 +77,27 @@ func (o dayOrder) Reweighable() (all []api.Packing) {
 // HasEstimates reports whether settling would charge a member for the ordered weight of loose goods or of a piece
 // whose article has been weighed for others.
 func (o dayOrder) HasEstimates() bool {
-	isMeasured := func(s api.Share) bool { return s.Measured != "" }
-	isEstimate := func(s api.Share) bool {
+	isMeasured := func(s ordersapi.Share) bool { return s.Measured != "" }
+	isEstimate := func(s ordersapi.Share) bool {
 		return s.Reference == "" && s.Quantity != "0" && !isMeasured(s) && !(s.Weighed && s.Recorded)
 	}
-	return slices.ContainsFunc(o.Packings, func(p api.Packing) bool {
+	return slices.ContainsFunc(o.Packings, func(p ordersapi.Packing) bool {
 		return (p.Weighed || slices.ContainsFunc(p.Shares, isMeasured)) && slices.ContainsFunc(p.Shares, isEstimate)
 	})
 }
 
 // hasDay reports whether an order has the page of a pickup day.
-func hasDay(o api.Order) bool {
+func hasDay(o ordersapi.Order) bool {
 	return o.Own || (o.DeliverBy != "" && o.Status != order.Cancelled.String() && o.Status != order.Failed.String())
 }
 
 // HasDay is [hasDay].
-func (orderHelpers) HasDay(o api.Order) bool { return hasDay(o) }
+func (orderHelpers) HasDay(o ordersapi.Order) bool { return hasDay(o) }
 
 // comingDay is a pickup day in a list.
 type comingDay struct {
-	api.Order          // its first
-	Names     []string // of its suppliers and its place, or the title for own goods
+	ordersapi.Order          // its first
+	Names           []string // of its suppliers and its place, or the title for own goods
 }
 
 // comingDays returns the pickup days that the user has yet to finish, earliest first.
@@ -108,7 +111,7 @@ func comingDays(pr *api.Presenter) (days []comingDay) {
 			cmp.Compare(a.Number, b.Number))
 	})
 	for _, o := range active {
-		terms, _ := pr.OrderTerms(o.ID.String()) // it exists
+		terms, _ := ordersapi.OrderTerms(pr, o.ID.String()) // it exists
 		if book.SellsOwn(o) {
 			days = append(days, comingDay{terms, []string{o.Title}})
 		} else if hasDay(terms) && !listed[o.ID] {
@@ -131,14 +134,15 @@ func supplierName(pr *api.Presenter, o order.Order) string {
 }
 
 func showSupplyDay(pr *api.Presenter, r *kit.Request, first order.Order) (out kit.Page, err error) {
-	if terms, err := pr.OrderTerms(first.ID.String()); err != nil || !hasDay(terms) {
+	if terms, err := ordersapi.OrderTerms(pr, first.ID.String()); err != nil || !hasDay(terms) {
 		return kit.Page{Redirect: orderPath(r)}, err
 	}
 	d := supplyDayPage{Place: orders.PickupPlace(&pr.State.Acts, first), HasTax: pr.State.Invoices.Tax().From != 0}
 	stored := orders.SameDay(pr.View, first)
-	all := make([]api.OrderResponse, len(stored))
+	all := make([]ordersapi.OrderResponse, len(stored))
 	for i, o := range stored {
-		if all[i], err = api.OrderRoute.Answer(pr, api.OrderRequest{ID: o.ID.String(), Members: true}); err != nil {
+		all[i], err = ordersapi.OrderRoute.Answer(pr, ordersapi.OrderRequest{ID: o.ID.String(), Members: true})
+		if err != nil {
 			return out, err
 		}
 		part := dayOrder{deliveryPage: newDeliveryPage(pr, all[i]), Name: supplierName(pr, o)}
@@ -150,7 +154,7 @@ func showSupplyDay(pr *api.Presenter, r *kit.Request, first order.Order) (out ki
 		}
 		d.Orders = append(d.Orders, part)
 	}
-	d.dayPage = newDayPage(pr, r, pr.JoinOrders(all), stored...)
+	d.dayPage = newDayPage(pr, r, ordersapi.JoinOrders(pr, all), stored...)
 	d.Whole, d.Due = true, d.Order.DeliverBy <= pr.Today().String()
 	if d.Made {
 		d.addAmounts(pr, all...)

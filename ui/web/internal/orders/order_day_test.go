@@ -21,6 +21,7 @@ import (
 	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -320,7 +321,7 @@ func TestOrderEmailHasItsRecipientAndItsCases(t *testing.T) {
 	b.Post("/suppliers/"+dairy.String(), "do", "note", "email", "orders@dairy.example")
 	c.bo.Does(orders.SetSupplierNote{Supplier: "Village Dairy", Note: "Back door"}) // the address stays
 	c.view(func(pr *api.Presenter) {
-		if got, _ := api.CatalogueRoute.Answer(pr, api.CatalogueRequest{Supplier: "Village Dairy"}); got.Supplier.Email != "orders@dairy.example" {
+		if got, _ := ordersapi.CatalogueRoute.Answer(pr, ordersapi.CatalogueRequest{Supplier: "Village Dairy"}); got.Supplier.Email != "orders@dairy.example" {
 			t.Errorf("the API gives the address %q", got.Supplier.Email)
 		}
 	})

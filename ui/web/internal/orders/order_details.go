@@ -6,13 +6,14 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // detailsPage is the form for the photo, description and limit of an article or a shelf item.
 type detailsPage struct {
-	api.Article
+	ordersapi.Article
 	Photos  []api.Photo
 	OnShelf bool
 	Back    string
@@ -36,7 +37,7 @@ func showDetails(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		return kit.Page{Redirect: back}, nil
 	}
 	supplier, article, err := cmd.Find(pr.State)
-	d := detailsPage{Article: pr.ArticleDetails(supplier, article), OnShelf: cmd.Supplier == "", Back: back}
+	d := detailsPage{Article: ordersapi.ArticleDetails(pr, supplier, article), OnShelf: cmd.Supplier == "", Back: back}
 	if d.Photo != nil {
 		d.Photos = []api.Photo{*d.Photo}
 	}

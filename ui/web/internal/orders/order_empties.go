@@ -8,6 +8,7 @@ import (
 	"coop/crdt/text"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -30,7 +31,7 @@ func showEmpties(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
-	d := emptiesPage{People: pr.Customers()}
+	d := emptiesPage{People: ordersapi.Customers(pr)}
 	if i := slices.IndexFunc(d.People, func(w api.Who) bool { return w.ID.String() == r.FormValue("who") }); i >= 0 {
 		d.Member = &d.People[i]
 		for _, e := range orders.EmptiesOf(pr.View, d.Member.ID) {

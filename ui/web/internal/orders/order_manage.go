@@ -10,17 +10,19 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // managedOrder returns the order of a buyer's page, or an address to go to if it has none of the statuses.
 func managedOrder(
 	pr *api.Presenter, r *kit.Request, statuses ...order.Status,
-) (o api.OrderResponse, to string, err error) {
+) (o ordersapi.OrderResponse, to string, err error) {
 	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return o, "", err
 	}
-	o, err = api.OrderRoute.Answer(pr, api.OrderRequest{ID: r.PathValue("id"), Members: true})
+	o, err = ordersapi.OrderRoute.Answer(pr, ordersapi.OrderRequest{ID: r.PathValue("id"), Members: true})
 	if err != nil || slices.ContainsFunc(statuses, func(s order.Status) bool { return s.String() == o.Status }) {
 		return o, "", err
 	}
@@ -32,14 +34,14 @@ func managedOrder(
 
 // orderReviewPage shows a buyer what closing or settling an order will do.
 type orderReviewPage struct {
-	api.OrderResponse
-	Unfilled     []api.OrderArticle // the articles with a case that is too empty to be ordered
-	Leftovers    []api.OrderArticle // those of which nobody gets a part
-	BelowMinimum bool               // unlike the order's own field, also while it is open
+	ordersapi.OrderResponse
+	Unfilled     []ordersapi.OrderArticle // the articles with a case that is too empty to be ordered
+	Leftovers    []ordersapi.OrderArticle // those of which nobody gets a part
+	BelowMinimum bool                     // unlike the order's own field, also while it is open
 	Invoiced     string
-	Summary      *api.InvoiceSummary // set for a delivered order
-	HasTax       bool                // whether the co-op accounts for tax
-	TaxRates     string              // those of the delivery, with which its invoice starts
+	Summary      *booksapi.InvoiceSummary // set for a delivered order
+	HasTax       bool                     // whether the co-op accounts for tax
+	TaxRates     string                   // those of the delivery, with which its invoice starts
 }
 
 func showOrderReview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -47,12 +49,12 @@ func showOrderReview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 	if err != nil {
 		return out, err
 	}
-	money, err := api.SettlementRoute.Answer(pr, api.IDRequest{ID: o.ID.String()})
+	money, err := ordersapi.SettlementRoute.Answer(pr, api.IDRequest{ID: o.ID.String()})
 	d := orderReviewPage{
 		OrderResponse: o, BelowMinimum: kit.ToFloat(o.Value) < kit.ToFloat(o.Minimum), Invoiced: money.Invoiced,
 	}
 	if o.Status == order.Delivered.String() {
-		d.Summary = new(pr.InvoiceSummary(o.ID))
+		d.Summary = new(booksapi.PresentInvoiceSummary(pr, o.ID))
 	}
 	for _, a := range o.Articles {
 		if a.Filling != "" {
@@ -127,12 +129,12 @@ const (
 
 // deliveryPage is the form for a delivery, or for the weights of one article's portions.
 type deliveryPage struct {
-	api.OrderResponse
-	Packings []api.Packing
-	Weighing *api.Packing // the article whose portions are weighed, or nil
-	Doubted  string       // see [confirmDoubts]
-	Prefix   string       // tells its fields apart, if the form has several orders
-	FromDay  bool         // whether to return to the pickup day
+	ordersapi.OrderResponse
+	Packings []ordersapi.Packing
+	Weighing *ordersapi.Packing // the article whose portions are weighed, or nil
+	Doubted  string             // see [confirmDoubts]
+	Prefix   string             // tells its fields apart, if the form has several orders
+	FromDay  bool               // whether to return to the pickup day
 
 	portions int // of goods that are sold by weight
 	measured int // the portions of pieces that can be billed by weight or volume
@@ -148,8 +150,8 @@ func (d deliveryPage) WeighsAll() bool { return d.portions <= maxPortions }
 func (d deliveryPage) MeasuresAll() bool { return d.measured <= maxPortions }
 
 // Measurable returns the articles whose pieces can be billed by weight or volume, such as cheese priced by 100 g.
-func (d deliveryPage) Measurable() []api.Packing {
-	return slices.DeleteFunc(slices.Clone(d.Packings), func(p api.Packing) bool {
+func (d deliveryPage) Measurable() []ordersapi.Packing {
+	return slices.DeleteFunc(slices.Clone(d.Packings), func(p ordersapi.Packing) bool {
 		return p.MeasuredIn == "" || len(p.Shares) == 0
 	})
 }
@@ -160,7 +162,7 @@ func (d deliveryPage) IsShort() bool {
 	return len(d.Packings)+d.portions <= maxRows
 }
 
-func newDeliveryPage(pr *api.Presenter, o api.OrderResponse) deliveryPage {
+func newDeliveryPage(pr *api.Presenter, o ordersapi.OrderResponse) deliveryPage {
 	d := deliveryPage{OrderResponse: o, Packings: withCustomers(pr, o).ByArticle()}
 	for _, p := range d.Packings {
 		if p.Weighed {
@@ -173,8 +175,8 @@ func newDeliveryPage(pr *api.Presenter, o api.OrderResponse) deliveryPage {
 }
 
 // withCustomers adds the customers who have a basket to the members of an order.
-func withCustomers(pr *api.Presenter, o api.OrderResponse) api.OrderResponse {
-	o.Sales = slices.DeleteFunc(slices.Clone(o.Sales), func(x api.Sale) bool {
+func withCustomers(pr *api.Presenter, o ordersapi.OrderResponse) ordersapi.OrderResponse {
+	o.Sales = slices.DeleteFunc(slices.Clone(o.Sales), func(x ordersapi.Sale) bool {
 		return !pr.State.Orders.IsCustomer(o.ID, x.ID)
 	})
 	return o.ForPacking()
@@ -252,9 +254,9 @@ func weighPortions(v *kit.Request) (string, error) {
 
 // orderRefundPage is the form for a refund: the choice of a member, then of their goods, and then the review.
 type orderRefundPage struct {
-	api.OrderResponse
-	Member *api.OrderMember
-	Share  *api.Share // what is refunded; set for the review
+	ordersapi.OrderResponse
+	Member *ordersapi.OrderMember
+	Share  *ordersapi.Share // what is refunded; set for the review
 	Amount string
 	SetOff string // the part of Amount that lowers what the member owes, or empty
 }
@@ -266,24 +268,24 @@ func refundOf(v *kit.Request) orders.RefundOrder {
 
 func showRefund(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	o, to, err := managedOrder(pr, r, order.Settled)
-	o.Members = slices.DeleteFunc(o.Members, func(m api.OrderMember) bool {
-		return !slices.ContainsFunc(m.Shares, func(s api.Share) bool { return kit.IsNonzero(s.Charge) })
+	o.Members = slices.DeleteFunc(o.Members, func(m ordersapi.OrderMember) bool {
+		return !slices.ContainsFunc(m.Shares, func(s ordersapi.Share) bool { return kit.IsNonzero(s.Charge) })
 	})
 	d, cmd := orderRefundPage{OrderResponse: o}, refundOf(r)
 	if at := slices.IndexFunc(o.Members,
-		func(m api.OrderMember) bool { return m.Who.ID.String() == cmd.Who }); at >= 0 {
+		func(m ordersapi.OrderMember) bool { return m.Who.ID.String() == cmd.Who }); at >= 0 {
 		d.Member = &o.Members[at]
 	}
 	if d.Member != nil && r.Err == nil && r.Typed("do") == "look" {
 		body, amount, err := cmd.Resolve(pr.State)
 		unit, _ := pr.State.People.Unit(o.Unit)
-		at := slices.IndexFunc(d.Member.Shares, func(s api.Share) bool { return s.Code == cmd.Code })
+		at := slices.IndexFunc(d.Member.Shares, func(s ordersapi.Share) bool { return s.Code == cmd.Code })
 		if err != nil {
 			r.Err = r.LocalizeError(pr.Error(err))
 		} else if at >= 0 {
 			d.Share, d.Amount = &d.Member.Shares[at], ledger.FormatAmount(amount, unit)
 			setOff := refundSetOff(pr, body)
-			d.Held = pr.WouldWait(o.Unit, amount-setOff)
+			d.Held = booksapi.WouldWait(pr, o.Unit, amount-setOff)
 			if setOff > 0 {
 				d.SetOff = ledger.FormatAmount(setOff, unit)
 			}

@@ -9,13 +9,14 @@ import (
 	"coop/node/service/orders"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
 
 // suppliersPage lists the suppliers.
 type suppliersPage struct {
-	api.SuppliersResponse
+	ordersapi.SuppliersResponse
 	MayManage bool
 	Units     []string
 	Repeats   map[record.ID]bool // the suppliers whose orders open by themselves
@@ -27,7 +28,7 @@ func listSuppliers(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) 
 	for o := range pr.State.NextOrders(orders.SeriesNow(pr.View)) {
 		d.Repeats[o.Supplier] = true
 	}
-	d.SuppliersResponse, err = api.SuppliersRoute.Answer(pr, api.Nothing{})
+	d.SuppliersResponse, err = ordersapi.SuppliersRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "suppliers", Title: "Suppliers", Data: d, Live: "suppliers", Style: orderStyle}, err
 }
 
@@ -44,7 +45,7 @@ const catalogueRows = 40
 
 // supplierPage shows one page of a supplier's catalogue.
 type supplierPage struct {
-	api.CatalogueResponse
+	ordersapi.CatalogueResponse
 	Search, Category, Sort string
 	Page, Pages            int // counted from 1
 	MayManage              bool
@@ -58,8 +59,8 @@ func showSupplier(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	page, _ := strconv.Atoi(r.FormValue("page")) // anything else is the first page
 	for page = min(max(page, 1), order.MaxLargeCatalogue); page != d.Page; page = min(page, d.Pages) {
 		d.Page = page
-		d.CatalogueResponse, err = api.CatalogueRoute.Answer(pr,
-			api.CatalogueRequest{Supplier: r.PathValue("id"), Search: d.Search,
+		d.CatalogueResponse, err = ordersapi.CatalogueRoute.Answer(pr,
+			ordersapi.CatalogueRequest{Supplier: r.PathValue("id"), Search: d.Search,
 				Category: d.Category, Sort: d.Sort, Offset: (page - 1) * catalogueRows, Limit: catalogueRows})
 		if err != nil {
 			return out, err

@@ -8,13 +8,14 @@ import (
 	"coop/node/command"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // catalogueArticlePage adds an article to a catalogue, or changes one.
 type catalogueArticlePage struct {
 	Supplier order.Supplier
-	Article  api.Article // has no code if it is new
+	Article  ordersapi.Article // has no code if it is new
 	InWords  *api.Localized
 	Doubted  string // see [confirmDoubts]
 	Removing bool   // whether the doubt is about removing the article
@@ -35,10 +36,11 @@ func showCatalogueArticle(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 			return out, err
 		}
 		out.Title = "Edit article"
-		d.Article, d.InWords = pr.CatalogueArticle(a, d.Supplier.Unit), pr.ArticleInWords(a, d.Supplier.Unit)
+		d.Article, d.InWords = ordersapi.CatalogueArticle(pr, a, d.Supplier.Unit),
+			ordersapi.ArticleInWords(pr, a, d.Supplier.Unit)
 		if d.Article.WithTax != "" { // the form has both amounts with tax, or neither
 			a.Deposit = a.GrossDeposit()
-			d.Article.Deposit = pr.CatalogueArticle(a, d.Supplier.Unit).Deposit
+			d.Article.Deposit = ordersapi.CatalogueArticle(pr, a, d.Supplier.Unit).Deposit
 		}
 	}
 	d.Doubted, _ = r.Result.(string)

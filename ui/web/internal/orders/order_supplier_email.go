@@ -7,6 +7,7 @@ import (
 
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -14,7 +15,7 @@ import (
 const maxEmailLink = 2000
 
 // supplierNote returns what an order tells its supplier besides the articles.
-func supplierNote(pr *api.Presenter, o api.Order) (note string) {
+func supplierNote(pr *api.Presenter, o ordersapi.Order) (note string) {
 	if o.Supplier != nil {
 		_, note = orders.SupplierNote(pr.State, o.Supplier.ID)
 	}
@@ -22,7 +23,7 @@ func supplierNote(pr *api.Presenter, o api.Order) (note string) {
 }
 
 // supplierEmail returns the address to which an order is sent, or "" if no buyer has entered one.
-func supplierEmail(pr *api.Presenter, o api.Order) (address string) {
+func supplierEmail(pr *api.Presenter, o ordersapi.Order) (address string) {
 	if o.Supplier != nil {
 		_, address = orders.SupplierEmail(pr.State, o.Supplier.ID)
 	}
@@ -37,7 +38,7 @@ func saveSupplierNote(v *kit.Request) (string, error) {
 
 // orderEmail returns a link that writes an order with a pickup in the user's mail program, or "" if the order is empty
 // or too long for one.
-func orderEmail(pr *api.Presenter, r *kit.Request, o api.OrderResponse) string {
+func orderEmail(pr *api.Presenter, r *kit.Request, o ordersapi.OrderResponse) string {
 	var lines []string
 	for _, a := range o.ToOrder() {
 		lines = append(lines, fmt.Sprintf("%s [%s]", describeOrdered(r, a), a.Code))
@@ -57,7 +58,7 @@ func orderEmail(pr *api.Presenter, r *kit.Request, o api.OrderResponse) string {
 }
 
 // describeOrdered says how much of an article is ordered, so that a supplier cannot mistake pieces for cases.
-func describeOrdered(r *kit.Request, a api.OrderArticle) string {
+func describeOrdered(r *kit.Request, a ordersapi.OrderArticle) string {
 	goods := func(quantity string) string {
 		if a.Weighed {
 			return r.Language.Number(quantity) + " kg " + a.Name

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -17,8 +18,8 @@ const maxListedChanges = 200
 // catalogueImportPage uploads a supplier's price list, and then previews what it changes.
 type catalogueImportPage struct {
 	Supplier string
-	Upload   *catalogueUpload     // nil before a readable file is uploaded
-	Plan     *api.StockedResponse // nil while the file has errors or open questions
+	Upload   *catalogueUpload           // nil before a readable file is uploaded
+	Plan     *ordersapi.StockedResponse // nil while the file has errors or open questions
 
 	Notices, LeftOut []*api.Localized // the plan's notes about the whole file, and about single rows
 	Unlisted         int              // the number of further notes about rows
@@ -44,7 +45,7 @@ func showCatalogueImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err e
 	return kit.Page{Template: "supplier-import", Title: "Import a catalogue", Data: d, Style: "upload"}, nil
 }
 
-func (d *catalogueImportPage) setPlan(plan api.StockedResponse) {
+func (d *catalogueImportPage) setPlan(plan ordersapi.StockedResponse) {
 	aboutRows := []string{"supplier/skipped", "supplier/skipped-row", "supplier/skipped-case", "supplier/bnn-factor",
 		"import/section", "import/sum", "import/header-again", "import/same-row"}
 	for _, note := range plan.Notes {
@@ -62,17 +63,17 @@ func (d *catalogueImportPage) setPlan(plan api.StockedResponse) {
 
 // shortenedChange is a change with only the first articles of each list, and the numbers of the others.
 type shortenedChange struct {
-	api.CatalogueChange
+	ordersapi.CatalogueChange
 	MoreAdded, MoreChanged, MoreRemoved int
 }
 
 // Respelled reports whether the new name of an article seems to correct a typing mistake.
-func (orderHelpers) Respelled(c api.CatalogueChange, code string) bool {
+func (orderHelpers) Respelled(c ordersapi.CatalogueChange, code string) bool {
 	return slices.Contains(c.Respelled, code)
 }
 
 // Shorten cuts the lists of a change to what a page can show.
-func (catalogueImportPage) Shorten(c api.CatalogueChange) (s shortenedChange) {
+func (catalogueImportPage) Shorten(c ordersapi.CatalogueChange) (s shortenedChange) {
 	s.CatalogueChange = c
 	s.Added, s.MoreAdded = firstChanges(c.Added)
 	s.Changed, s.MoreChanged = firstChanges(c.Changed)

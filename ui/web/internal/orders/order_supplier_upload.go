@@ -15,6 +15,7 @@ import (
 	"coop/node/service/orders"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -84,12 +85,14 @@ func postedCatalogue(v *kit.Request) (cmd orders.ImportCatalogue, err error) {
 }
 
 // reviewCatalogue previews an import. The upload is nil if the file cannot be read, or needs its encoding named.
-func reviewCatalogue(pr *api.Presenter, cmd orders.ImportCatalogue) (api.StockedResponse, *catalogueUpload, error) {
-	out, plan, err := pr.ReviewCatalogue(cmd)
+func reviewCatalogue(
+	pr *api.Presenter, cmd orders.ImportCatalogue,
+) (ordersapi.StockedResponse, *catalogueUpload, error) {
+	out, plan, err := ordersapi.ReviewCatalogue(pr, cmd)
 	if reason.Is(err, "supplier/tax-rate") { // show the form, so that the rate can be corrected
 		valid := cmd
 		valid.TaxRate, valid.TaxCodes = "", nil
-		_, plan, _ = pr.ReviewCatalogue(valid)
+		_, plan, _ = ordersapi.ReviewCatalogue(pr, valid)
 		plan.File.Pricing = cmd.Pricing
 	}
 	f := plan.File

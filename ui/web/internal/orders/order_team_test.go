@@ -7,6 +7,7 @@ import (
 	"coop/node/service/orders"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -61,7 +62,7 @@ func TestPackingListTellsBrandsApartAndNamesAMissingDelivery(t *testing.T) {
 	ana.Does(orders.DeliverOrder{Order: id})
 	webtest.WantText(t, webtest.OpenAsMember(t, ana).Get("/orders/pickup"), "Butter, Monki", "Butter, Horizon", "leaves out “Late”")
 	webtest.OpenAsMember(t, ana).ShowWith("/orders/pickup", func(pr *api.Presenter) {
-		if day, err := api.PickupRoute.Answer(pr, api.PickupRequest{}); err != nil || day.Members[0].Lines[0].Name != "Butter" {
+		if day, err := ordersapi.PickupRoute.Answer(pr, ordersapi.PickupRequest{}); err != nil || day.Members[0].Lines[0].Name != "Butter" {
 			t.Errorf("JSON must keep the article's name: %+v, %v", day.Members, err)
 		}
 	})

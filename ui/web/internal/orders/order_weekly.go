@@ -11,6 +11,7 @@ import (
 	"coop/crdt/text"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -20,7 +21,7 @@ const shownField = "shown-"
 
 // orderEditPage is the form for the terms of an order.
 type orderEditPage struct {
-	api.Order
+	ordersapi.Order
 	Shown map[string]string // the first values of the fields that the order's status allows
 	orderChoices
 	Offered   map[string]bool // the categories that it is limited to
@@ -40,7 +41,7 @@ func showOrderEdit(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 	if err := order.CheckBuyer(pr.State.People, pr.Me); err != nil {
 		return out, err
 	}
-	o, err := pr.OrderTerms(r.PathValue("id"))
+	o, err := ordersapi.OrderTerms(pr, r.PathValue("id"))
 	d := orderEditPage{Order: o, Shown: map[string]string{"title": o.Title, "note": o.Note},
 		MayRepeat: o.Supplier != nil && o.FollowedBy == nil}
 	switch o.Status {
@@ -157,20 +158,20 @@ func stopRepeating(v *kit.Request) (string, error) {
 
 // pickupPage is the packing list of a pickup day.
 type pickupPage struct {
-	api.PickupResponse
+	ordersapi.PickupResponse
 	Ticks map[record.ID]*tick
 	Open  bool // whether one of the orders is still open
 }
 
 func showPickup(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
-	q := api.PickupRequest{Day: r.FormValue("day")}
+	q := ordersapi.PickupRequest{Day: r.FormValue("day")}
 	if format := r.FormValue("save"); format != "" {
-		file, err := api.PickupFileRoute.Answer(pr, api.PickupFileRequest{PickupRequest: q, Format: format,
+		file, err := ordersapi.PickupFileRoute.Answer(pr, ordersapi.PickupFileRequest{PickupRequest: q, Format: format,
 			DecimalComma: r.WritesDecimalComma()})
 		return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, err
 	}
 	var d pickupPage
-	d.PickupResponse, err = api.PickupRoute.Answer(pr, q)
+	d.PickupResponse, err = ordersapi.PickupRoute.Answer(pr, q)
 	var ids []record.ID
 	for _, o := range d.Orders {
 		d.Open = d.Open || o.Status == order.Open.String()

@@ -8,12 +8,13 @@ import (
 	"coop/node/service/accounts"
 	"coop/node/service/sales"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // salesPage has the requests that wait for the user, and a page of all sales.
 type salesPage struct {
-	api.SalesResponse
+	ordersapi.SalesResponse
 	Show    string // open, unpaid, or "" for all
 	Waiting requestList
 	Days    []comingDay
@@ -23,13 +24,13 @@ type salesPage struct {
 
 func showSales(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := salesPage{Show: r.Query("show")}
-	d.SalesResponse, err = api.SalesRoute.Answer(pr, api.SalesRequest{
+	d.SalesResponse, err = ordersapi.SalesRoute.Answer(pr, ordersapi.SalesRequest{
 		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.Query("after")},
 	})
 	if err != nil {
 		return out, err
 	}
-	waiting, err := api.RequestsRoute.Answer(pr, api.Nothing{})
+	waiting, err := ordersapi.RequestsRoute.Answer(pr, api.Nothing{})
 	d.Waiting, d.Names = newRequestList(waiting.Requests, waiting.Unreadable), customerNames(pr)
 	d.Days = comingDays(pr)
 	d.MayPay = pr.Me.Holds(member.Treasurer) || pr.State.People.MayBuy(pr.Me)
@@ -38,11 +39,11 @@ func showSales(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // salePage shows a sale, and its customer if this device knows them.
 type salePage struct {
-	api.SaleResponse
-	Request  *api.CustomerRequest
-	Customer api.Customer // zero without a request
-	Accounts []api.Who    // the bank and cash accounts in its currency that the user can choose
-	CashBox  string       // the ID of the account that is chosen at first
+	ordersapi.SaleResponse
+	Request  *ordersapi.CustomerRequest
+	Customer ordersapi.Customer // zero without a request
+	Accounts []api.Who          // the bank and cash accounts in its currency that the user can choose
+	CashBox  string             // the ID of the account that is chosen at first
 	Today    string
 	Printed  bool // whether to show only its receipt
 
@@ -52,7 +53,7 @@ type salePage struct {
 // correctedPart is an article or a tax rate that a correction can be for.
 type correctedPart struct{ ID, Name string }
 
-func correctedParts(pr *api.Presenter, r *kit.Request, x api.Sale) (all []correctedPart) {
+func correctedParts(pr *api.Presenter, r *kit.Request, x ordersapi.Sale) (all []correctedPart) {
 	for _, l := range x.Lines {
 		if l.Code != "" {
 			all = append(all, correctedPart{l.Code, l.Name()})
@@ -72,7 +73,7 @@ func correctedParts(pr *api.Presenter, r *kit.Request, x api.Sale) (all []correc
 
 func showSale(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := salePage{Today: r.Today()}
-	if d.SaleResponse, err = api.SaleRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")}); err != nil {
+	if d.SaleResponse, err = ordersapi.SaleRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")}); err != nil {
 		return out, err
 	}
 	d.Corrected = correctedParts(pr, r, d.Sale)

@@ -15,6 +15,7 @@ import (
 	"coop/node/service/tax"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -36,7 +37,7 @@ func TestPickupPlacesHaveTheirOwnSalesAndFullPrices(t *testing.T) {
 			c.catchUp(c.bo)
 			webtest.OpenAsMember(t, c.bo).Post("/requests/"+part.ID.String(), "do", "accept")
 			reply := nodetest.Ask(c.bo, func(v *view.View) string {
-				r, _ := api.RequestRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: part.ID.String()})
+				r, _ := ordersapi.RequestRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.IDRequest{ID: part.ID.String()})
 				return r.Message
 			})
 			if !strings.Contains(reply, "UTC · Depot") {
@@ -48,7 +49,7 @@ func TestPickupPlacesHaveTheirOwnSalesAndFullPrices(t *testing.T) {
 		t.Errorf("the items by place are %s", got)
 	}
 	c.view(func(pr *api.Presenter) {
-		site, _ := api.PublicSiteRoute.Answer(pr, api.Nothing{})
+		site, _ := ordersapi.PublicSiteRoute.Answer(pr, api.Nothing{})
 		for _, p := range site.Products {
 			want := map[string]string{"500 g": "7.60", "900 g": "7.22"}[p.Measure]
 			if !strings.Contains(p.BasePrice, want) || p.Tax != map[string]string{"500 g": "VAT"}[p.Measure] {
@@ -66,8 +67,8 @@ func TestInvoiceKeepsItsDayAndStoresNoAddress(t *testing.T) {
 	handOver := func(date string) string {
 		c.bo.Does(sales.CloseSale{Sale: id, Date: date})
 		c.sync(c.bo, c.chi)
-		var x api.SaleResponse
-		c.view(func(pr *api.Presenter) { x, _ = api.SaleRoute.Answer(pr, api.IDRequest{ID: id}) })
+		var x ordersapi.SaleResponse
+		c.view(func(pr *api.Presenter) { x, _ = ordersapi.SaleRoute.Answer(pr, api.IDRequest{ID: id}) })
 		return x.Receipt.Day
 	}
 	first := handOver("")

@@ -9,6 +9,7 @@ import (
 	"coop/node/service/debts"
 	"coop/node/service/sales"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -22,8 +23,8 @@ type cashPage struct {
 
 // cashDay has the sales of one pickup day in one unit.
 type cashDay struct {
-	Day       time.Time  // or zero
-	Sales     []api.Sale // oldest first
+	Day       time.Time        // or zero
+	Sales     []ordersapi.Sale // oldest first
 	Due, Unit string
 	Estimated bool // whether Due can still change
 
@@ -31,7 +32,7 @@ type cashDay struct {
 }
 
 func showCash(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	unpaid, err := api.SalesRoute.Whole(pr, api.SalesRequest{Unpaid: true})
+	unpaid, err := ordersapi.SalesRoute.Whole(pr, ordersapi.SalesRequest{Unpaid: true})
 	d := cashPage{Names: customerNames(pr)}
 	for _, x := range slices.Backward(unpaid.Sales) {
 		sold, _ := pr.State.Sales.Sales.Get(x.ID)
@@ -39,7 +40,7 @@ func showCash(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 		if due <= 0 {
 			continue
 		}
-		at := pr.FirstPickup(sold)
+		at := ordersapi.FirstPickup(pr, sold)
 		i := slices.IndexFunc(d.Days, func(c cashDay) bool {
 			return c.Day.Local().Format(time.DateOnly) == at.Local().Format(time.DateOnly) && c.Unit == x.Unit
 		})

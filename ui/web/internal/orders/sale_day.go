@@ -12,6 +12,7 @@ import (
 	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -19,7 +20,7 @@ const dayPath = "/sales/day/"
 
 // dayPage leads through a pickup day of the co-op's own goods: accept, make, hand over and count the cash.
 type dayPage struct {
-	api.SaleDayResponse
+	ordersapi.SaleDayResponse
 	Waiting   requestList
 	Made      bool // whether the goods are ready
 	ToTick    int  // how many have not collected theirs
@@ -33,7 +34,7 @@ type dayPage struct {
 }
 
 // addAmounts sums what each member is charged for the orders that are delivered or settled.
-func (d *dayPage) addAmounts(pr *api.Presenter, orders ...api.OrderResponse) {
+func (d *dayPage) addAmounts(pr *api.Presenter, orders ...ordersapi.OrderResponse) {
 	unit, _ := pr.State.People.Unit(d.Order.Unit)
 	sums := map[record.ID]int64{}
 	for _, o := range orders {
@@ -70,18 +71,18 @@ func showDay(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	} else if !pr.State.Orders.SellsOwn(o) {
 		return showSupplyDay(pr, r, o)
 	}
-	day, err := api.SaleDayRoute.Answer(pr, api.SaleDayRequest{ID: o.ID.String()})
+	day, err := ordersapi.SaleDayRoute.Answer(pr, ordersapi.SaleDayRequest{ID: o.ID.String()})
 	d := newDayPage(pr, r, day, o)
 	if err == nil && d.Made && len(d.Members) > 0 {
-		var whole api.OrderResponse
-		whole, err = api.OrderRoute.Answer(pr, api.OrderRequest{ID: o.ID.String(), Members: true})
+		var whole ordersapi.OrderResponse
+		whole, err = ordersapi.OrderRoute.Answer(pr, ordersapi.OrderRequest{ID: o.ID.String(), Members: true})
 		d.addAmounts(pr, whole)
 	}
 	return kit.Page{Template: "sale-day", Title: "{0}", TitleArg: o.Title, Data: d, Live: "requests",
 		Style: orderStyle}, err
 }
 
-func newDayPage(pr *api.Presenter, r *kit.Request, day api.SaleDayResponse, all ...order.Order) dayPage {
+func newDayPage(pr *api.Presenter, r *kit.Request, day ordersapi.SaleDayResponse, all ...order.Order) dayPage {
 	d := dayPage{
 		SaleDayResponse: day, Waiting: newRequestList(day.Requests, day.Unreadable), Ticks: map[record.ID]bool{},
 	}

@@ -25,6 +25,7 @@ import (
 	"coop/node/start"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/storefront"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -84,7 +85,7 @@ func newBakery(t *testing.T) *bakeryWeeks {
 		return devices
 	})
 	c.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		c.view(func(pr *api.Presenter) { l, current = pr.UpdateLetter(u) })
+		c.view(func(pr *api.Presenter) { l, current = ordersapi.UpdateLetter(pr, u) })
 		return l, current
 	})
 	return c
@@ -113,16 +114,16 @@ func (c *bakeryWeeks) days() (all []order.Order) {
 
 // order sends the shop's form twice, with the same loaves for both days. It returns the requests, earliest day first.
 func (c *bakeryWeeks) order(name string, small, large int64) []customer.Receipt {
-	var site api.PublicSiteResponse
+	var site ordersapi.PublicSiteResponse
 	var key string
-	c.view(func(pr *api.Presenter) { site, _ = api.PublicSiteRoute.Answer(pr, api.Nothing{}) })
+	c.view(func(pr *api.Presenter) { site, _ = ordersapi.PublicSiteRoute.Answer(pr, api.Nothing{}) })
 	site.Hosted = true
 	form := url.Values{"name": {name}, "contact": {"c@example.org"}, "token": {rand.Text()}}
 	for _, p := range site.Products {
 		form.Set("q-"+p.CartKey, fmt.Sprint(map[string]int64{"500 g": small, "900 g": large}[p.Measure]))
 	}
 	shop := storefront.Host{
-		Receipts: func(*http.Request, string) []api.PublicReceipt { return nil }, // as if both arrived at once
+		Receipts: func(*http.Request, string) []ordersapi.PublicReceipt { return nil }, // as if both arrived at once
 		Take: func(_ *http.Request, r storefront.Request) error {
 			var sealed []customer.Envelope
 			c.view(func(pr *api.Presenter) {
@@ -144,8 +145,8 @@ func (c *bakeryWeeks) order(name string, small, large int64) []customer.Receipt 
 	return parts
 }
 
-func (c *bakeryWeeks) receipt(part customer.Receipt) (r api.PublicReceipt) {
-	c.view(func(pr *api.Presenter) { r = pr.Receipt(part) })
+func (c *bakeryWeeks) receipt(part customer.Receipt) (r ordersapi.PublicReceipt) {
+	c.view(func(pr *api.Presenter) { r = ordersapi.Receipt(pr, part) })
 	return r
 }
 
@@ -431,7 +432,7 @@ func TestCashCountsOnTheDayItMoved(t *testing.T) {
 	pay(1, "1", true)
 	for i, want := range []string{"7.00 13.00", "9.00 3.00"} {
 		c.view(func(pr *api.Presenter) {
-			d, err := api.SaleDayRoute.Answer(pr, api.SaleDayRequest{ID: days[i].ID.String()})
+			d, err := ordersapi.SaleDayRoute.Answer(pr, ordersapi.SaleDayRequest{ID: days[i].ID.String()})
 			if got := d.Takings.Till + " " + d.Takings.Cash; err != nil || got != want {
 				t.Errorf("day %d: the till and the orders' cash are %s, want %s: %v", i, got, want, err)
 			}

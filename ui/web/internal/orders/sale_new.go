@@ -12,6 +12,7 @@ import (
 	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/words"
 )
@@ -21,7 +22,7 @@ const maxProductRows = 30
 
 // newSalePage is the form for a sale that did not come through the site.
 type newSalePage struct {
-	Customer api.Customer
+	Customer ordersapi.Customer
 	Products []productRow
 	Day      string // the ID of an order of the only day whose articles it offers, or ""
 	More     bool   // whether some are left out
@@ -67,7 +68,8 @@ func showNewSale(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 func (d *newSalePage) showLeftovers(pr *api.Presenter, day record.ID) {
 	byName := words.Order()
 	slices.SortStableFunc(d.Products, func(a, b productRow) int { return byName(a.Title, b.Title) })
-	list, _ := api.SaleDayRoute.Answer(pr, api.SaleDayRequest{ID: day.String()}) // the form also works without it
+	// the form also works without it
+	list, _ := ordersapi.SaleDayRoute.Answer(pr, ordersapi.SaleDayRequest{ID: day.String()})
 	for i, p := range d.Products {
 		for _, made := range list.Make {
 			if p.IsFrom(day) && made.Code == p.Code {
@@ -106,7 +108,7 @@ func chosenItems(v *kit.Request) (items []view.SaleItem, err error) {
 
 func addSale(v *kit.Request) (string, error) {
 	items, err := chosenItems(v)
-	named := postedCustomer(v) != api.Customer{}
+	named := postedCustomer(v) != ordersapi.Customer{}
 	if err == nil && named {
 		err = postedCustomer(v).Check()
 	}

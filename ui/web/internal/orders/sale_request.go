@@ -9,6 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/sales"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -17,12 +18,12 @@ const maxRequestCards = 5
 
 // requestList has the requests that wait for the user.
 type requestList struct {
-	Requests   []api.CustomerRequest
+	Requests   []ordersapi.CustomerRequest
 	Plain      []record.ID // those that need no closer look
 	Unreadable *api.Localized
 }
 
-func newRequestList(all []api.CustomerRequest, unreadable *api.Localized) requestList {
+func newRequestList(all []ordersapi.CustomerRequest, unreadable *api.Localized) requestList {
 	list := requestList{Requests: all, Unreadable: unreadable}
 	for _, r := range all {
 		if r.Total != "" && r.Problem == nil && r.Notes == nil && r.Cancels == nil {
@@ -33,12 +34,12 @@ func newRequestList(all []api.CustomerRequest, unreadable *api.Localized) reques
 }
 
 // FirstRequests returns the oldest requests that the user can answer, for Home. It prices only those.
-func FirstRequests(pr *api.Presenter) (first []api.CustomerRequest) {
+func FirstRequests(pr *api.Presenter) (first []ordersapi.CustomerRequest) {
 	for _, r := range pr.Requests {
 		if len(first) == maxRequestCards || !sales.Awaits(pr.View, r) {
 			continue
 		}
-		if priced, err := api.RequestRoute.Answer(pr, api.IDRequest{ID: r.ID.String()}); err == nil {
+		if priced, err := ordersapi.RequestRoute.Answer(pr, api.IDRequest{ID: r.ID.String()}); err == nil {
 			first = append(first, priced)
 		}
 	}
@@ -57,8 +58,8 @@ func customerNames(pr *api.Presenter) map[record.ID]string {
 }
 
 // customerOf returns the request behind a sale, or nil if this device does not have it.
-func customerOf(pr *api.Presenter, x api.Sale) (*api.CustomerRequest, error) {
-	r, err := api.RequestRoute.Answer(pr, api.IDRequest{ID: x.Source.String()})
+func customerOf(pr *api.Presenter, x ordersapi.Sale) (*ordersapi.CustomerRequest, error) {
+	r, err := ordersapi.RequestRoute.Answer(pr, api.IDRequest{ID: x.Source.String()})
 	if reason.Is(err, "request/none") {
 		return nil, nil
 	}
@@ -66,7 +67,7 @@ func customerOf(pr *api.Presenter, x api.Sale) (*api.CustomerRequest, error) {
 }
 
 func showCustomerRequest(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	d, err := api.RequestRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d, err := ordersapi.RequestRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if d.Cancels != nil && d.Status == "accepted" && len(d.Lines) > 0 {
 		d.Sale = d.Cancels
 	}
@@ -80,8 +81,8 @@ func showCustomerRequest(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // acceptCustomer needs no token against repeats, because the rules allow one sale for each request.
 func acceptCustomer(v *kit.Request) (string, error) {
-	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestRoute,
-		api.AcceptRequestRequest{ID: v.PathValue("id"), Amount: v.Typed("total")})
+	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, ordersapi.AcceptRequestRoute,
+		ordersapi.AcceptRequestRequest{ID: v.PathValue("id"), Amount: v.Typed("total")})
 	if day, other := record.ParseID(strings.TrimPrefix(v.Typed("page"), dayPath)); other == nil {
 		return dayPath + day.String(), err
 	}
@@ -89,24 +90,24 @@ func acceptCustomer(v *kit.Request) (string, error) {
 }
 
 func declineCustomer(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.DeclineRequestRoute, api.IDRequest{ID: v.PathValue("id")})
+	_, err := kit.Call(v, ordersapi.DeclineRequestRoute, api.IDRequest{ID: v.PathValue("id")})
 	return "", err
 }
 
-func postedCustomer(v *kit.Request) api.Customer {
-	return api.Customer{Name: v.Typed("name"), Contact: v.Typed("contact"), Note: v.Typed("note")}
+func postedCustomer(v *kit.Request) ordersapi.Customer {
+	return ordersapi.Customer{Name: v.Typed("name"), Contact: v.Typed("contact"), Note: v.Typed("note")}
 }
 
 func setCustomer(v *kit.Request, sale string) error {
-	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.SetCustomerRoute,
-		api.SetCustomerRequest{Sale: sale, Customer: postedCustomer(v)})
+	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, ordersapi.SetCustomerRoute,
+		ordersapi.SetCustomerRequest{Sale: sale, Customer: postedCustomer(v)})
 	return err
 }
 
 func saveCustomer(v *kit.Request) (string, error) { return "", setCustomer(v, v.PathValue("id")) }
 
 func forgetCustomer(v *kit.Request) (string, error) {
-	return kit.CallAndConfirm(v, api.PurgeCustomerRoute, api.IDRequest{ID: v.Typed("request")},
+	return kit.CallAndConfirm(v, ordersapi.PurgeCustomerRoute, api.IDRequest{ID: v.Typed("request")},
 		v.Say("The customer’s details are deleted."), salesPath)
 }
 
@@ -115,9 +116,10 @@ func acceptCustomers(v *kit.Request) (string, error) {
 	if v.PostForm["request"] == nil {
 		return "", reason.New("sale/none-chosen")
 	}
-	out, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.AcceptRequestsRoute,
-		api.AcceptRequestsRequest{IDs: v.PostForm["request"], NoNotes: true})
-	if err == nil && slices.ContainsFunc(out.Requests, func(r api.CustomerRequest) bool { return r.Sale == nil }) {
+	out, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, ordersapi.AcceptRequestsRoute,
+		ordersapi.AcceptRequestsRequest{IDs: v.PostForm["request"], NoNotes: true})
+	if err == nil &&
+		slices.ContainsFunc(out.Requests, func(r ordersapi.CustomerRequest) bool { return r.Sale == nil }) {
 		v.SetConfirmation(v.Say("Some requests were not accepted. Check their notes below."))
 	}
 	return "", err

@@ -3,7 +3,7 @@ package orders
 import (
 	"coop/node/service/sales"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -72,7 +72,7 @@ var saleSubject = kit.Subject{
 			sales.TaskRefundSale: style, sales.TaskUnpaidSale: style,
 			sales.TaskSaleDay: {
 				Tab: salesPath, Heading: f.Say("Pickup days"), Action: f.Say("Open this day’s list"),
-				Path: func(t api.Task) string { return dayPath + t.About.ID.String() },
+				Path: func(t allapi.Task) string { return dayPath + t.About.ID.String() },
 			},
 			sales.TaskRequest: {
 				Tab: salesPath, Heading: f.Say("Customers’ requests"), MorePath: salesPath, First: true,

@@ -15,6 +15,7 @@ import (
 	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/storefront"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
@@ -32,7 +33,7 @@ Mill Farm,carrots,Carrots,Vegetables,2.40,kg,Unwashed.
 `
 
 // marketSite returns the public site of a co-op with two pickup days.
-func marketSite(t *testing.T) api.PublicSiteResponse {
+func marketSite(t *testing.T) ordersapi.PublicSiteResponse {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	in := func(days int) string { return ana.Now().AddDate(0, 0, days).Format(time.DateOnly) }
 	ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(marketList), Closes: in(2) + "T19:00:00Z", Pickup: in(4) + "T15:00:00Z"})
@@ -41,8 +42,8 @@ func marketSite(t *testing.T) api.PublicSiteResponse {
 	nodetest.Decide([]string{"bylaw:time-zone=Europe/Berlin", "storefront:supplier=Linden Bakery,supplier=Mill Farm"}, ana)
 	ana.Does(sales.EditStorefront{Name: new("Linden Food Co-op"), Tagline: new("Good food from our neighbours, every week"),
 		Pickup: new("At the old mill"), Contact: new("shop@example.org")})
-	content := nodetest.Ask(ana, func(v *view.View) api.PublicSiteResponse {
-		site, _ := api.PublicSiteRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.Nothing{})
+	content := nodetest.Ask(ana, func(v *view.View) ordersapi.PublicSiteResponse {
+		site, _ := ordersapi.PublicSiteRoute.Answer(api.NewPresenter(v, words.Speaker{Language: words.English}), api.Nothing{})
 		return site
 	})
 	content.Hosted = true
@@ -56,12 +57,12 @@ func TestPagesOfStorefrontAreUsable(t *testing.T) {
 	placed := new(atomic.Bool)
 	server := webtest.Serve(t, storefront.Host{
 		Take: func(*http.Request, storefront.Request) error { placed.Store(true); return nil },
-		Receipts: func(*http.Request, string) []api.PublicReceipt {
+		Receipts: func(*http.Request, string) []ordersapi.PublicReceipt {
 			if !placed.Load() {
 				return nil
 			}
-			return []api.PublicReceipt{{Status: "received", Name: "Zoe", Reference: "RF18ABCDEFGHIJ", Total: "€15.30", MayCancel: true,
-				Lines: []api.ReceiptLine{{Goods: "1 × Rye sourdough", Charge: "€4.80"}, {Goods: "0.5 kg Farm cheese", Charge: "€10.50", Weighed: true}}}}
+			return []ordersapi.PublicReceipt{{Status: "received", Name: "Zoe", Reference: "RF18ABCDEFGHIJ", Total: "€15.30", MayCancel: true,
+				Lines: []ordersapi.ReceiptLine{{Goods: "1 × Rye sourdough", Charge: "€4.80"}, {Goods: "0.5 kg Farm cheese", Charge: "€10.50", Weighed: true}}}}
 		},
 	}.Handler(marketSite(t), nil))
 	check := func(name, text string) {

@@ -6,20 +6,22 @@ import (
 	"coop/crdt/rules/sale"
 	"coop/node/service/sales"
 	"coop/ui/api"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // storefrontPage shows what the public sees, and which of the user's offers are part of it.
 type storefrontPage struct {
-	api.StorefrontResponse
-	Public, Private []api.Listing // a page of the user's offers
+	ordersapi.StorefrontResponse
+	Public, Private []marketapi.Listing // a page of the user's offers
 	MayBuy          bool
 	Next            string
 }
 
 func showStorefront(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	front, err := api.StorefrontRoute.Answer(pr, api.Nothing{})
-	mine, listErr := api.ListingsRoute.Answer(pr, api.ListingsRequest{
+	front, err := ordersapi.StorefrontRoute.Answer(pr, api.Nothing{})
+	mine, listErr := marketapi.ListingsRoute.Answer(pr, marketapi.ListingsRequest{
 		Mine: true, Kind: "offer", Page: api.Page{Limit: sale.MaxPublished, After: r.Query("after")},
 	})
 	d := storefrontPage{StorefrontResponse: front, Next: mine.Next, MayBuy: pr.State.People.MayBuy(pr.Me)}
@@ -34,7 +36,7 @@ func showStorefront(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 func showStorefrontForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	front, err := api.StorefrontRoute.Answer(pr, api.Nothing{})
+	front, err := ordersapi.StorefrontRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "storefront-edit", Title: "Edit texts and logo", Data: front, Style: "sales"}, err
 }
 

@@ -8,6 +8,8 @@ import (
 	"sync/atomic"
 
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/storefront"
 	"coop/ui/web/internal/kit"
 )
@@ -25,9 +27,9 @@ func servePreview(s *kit.Server, mux *http.ServeMux) {
 			return
 		}
 		if kind := path.Ext(r.URL.Path); kind == "" || kind == ".html" || latest.Load() == nil {
-			content, err := api.Call(r.Context(), v.Backend.Client, api.PublicSiteRoute, api.Nothing{})
+			content, err := api.Call(r.Context(), v.Backend.Client, ordersapi.PublicSiteRoute, api.Nothing{})
 			if err != nil {
-				v.ShowError(api.Status{}, v.LocalizeError(err))
+				v.ShowError(allapi.Status{}, v.LocalizeError(err))
 				return
 			}
 			latest.Store(storefront.Preview(content, v.Backend.Node.Photo))

@@ -9,6 +9,9 @@ import (
 	"coop/crdt/text"
 	"coop/node/service/orders"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -21,16 +24,16 @@ const quantityPrefix = "take:"
 
 // shopPage is the data of the shelf's pages.
 type shopPage struct {
-	api.ShelfResponse
+	ordersapi.ShelfResponse
 	Search   string
 	More     bool // whether items are left out
-	Bookings []api.ShelfBooking
+	Bookings []ordersapi.ShelfBooking
 
-	Review *api.ShelfBooking // what the posted form would book
-	Typed  []kit.Field       // the quantities in that form
-	Item   *api.ShelfItem    // the item that the address selects
-	Units  []api.Unit
-	Funds  []api.Fund
+	Review *ordersapi.ShelfBooking // what the posted form would book
+	Typed  []kit.Field             // the quantities in that form
+	Item   *ordersapi.ShelfItem    // the item that the address selects
+	Units  []decideapi.Unit
+	Funds  []booksapi.Fund
 	Labels []template.HTML // a QR code for each item
 }
 
@@ -43,13 +46,13 @@ func loadShelf(pr *api.Presenter, r *kit.Request) (shopPage, error) {
 
 // searchShelf returns the items that match the search in the address, or the one that it names.
 func searchShelf(pr *api.Presenter, r *kit.Request) (d shopPage, err error) {
-	d.ShelfResponse, err = api.ShelfRoute.Answer(pr, api.Nothing{})
+	d.ShelfResponse, err = ordersapi.ShelfRoute.Answer(pr, api.Nothing{})
 	code := r.Query("item")
-	if i := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == code }); i >= 0 {
+	if i := slices.IndexFunc(d.Items, func(item ordersapi.ShelfItem) bool { return item.Code == code }); i >= 0 {
 		d.Item, d.Items = &d.Items[i], d.Items[i:i+1]
 	}
 	if d.Search = r.Query("q"); d.Search != "" {
-		d.Items = slices.DeleteFunc(slices.Clone(d.Items), func(item api.ShelfItem) bool {
+		d.Items = slices.DeleteFunc(slices.Clone(d.Items), func(item ordersapi.ShelfItem) bool {
 			return !strings.Contains(text.Fold(item.Name+" "+item.Code), text.Fold(text.Line(d.Search)))
 		})
 	}
@@ -60,13 +63,13 @@ func showShop(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d, err := loadShelf(pr, r)
 	if r.Reviewing {
 		b, err := takenGoods(r).Booking(pr.State)
-		d.Review = new(pr.ShelfBooking(b))
+		d.Review = new(ordersapi.PresentShelfBooking(pr, b))
 		for _, item := range takenGoods(r).Items {
 			d.Typed = append(d.Typed, kit.Field{Name: quantityPrefix + item.Code, Value: item.Quantity})
 		}
 		return kit.Page{Template: "shop-review", Title: "Shop", Data: d}, err
 	}
-	mine, bookingsErr := api.BookingsRoute.Answer(pr, api.BookingsRequest{})
+	mine, bookingsErr := ordersapi.BookingsRoute.Answer(pr, ordersapi.BookingsRequest{})
 	d.Bookings = mine.Bookings[:min(len(mine.Bookings), 5)]
 	return kit.Page{Template: "shop", Title: "Shop", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr)
 }
@@ -89,19 +92,19 @@ func bookGoods(v *kit.Request) (string, error) {
 }
 
 func showBooking(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	b, err := api.BookingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
-	d := shopPage{Review: &b, ShelfResponse: api.ShelfResponse{Buyer: pr.State.People.MayBuy(pr.Me)}}
+	b, err := ordersapi.BookingRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d := shopPage{Review: &b, ShelfResponse: ordersapi.ShelfResponse{Buyer: pr.State.People.MayBuy(pr.Me)}}
 	return kit.Page{Template: "shop-booking", Title: "Shop purchase", Data: d, Live: "booking"}, err
 }
 
 func showShelfStock(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d, err := loadShelf(pr, r)
-	all, bookingsErr := api.BookingsRoute.Answer(pr, api.BookingsRequest{All: true})
-	laws, lawsErr := api.BylawsRoute.Answer(pr, api.Nothing{})
+	all, bookingsErr := ordersapi.BookingsRoute.Answer(pr, ordersapi.BookingsRequest{All: true})
+	laws, lawsErr := decideapi.BylawsRoute.Answer(pr, api.Nothing{})
 	d.Bookings, d.Units = all.Bookings, laws.Units
 	if d.Item != nil && err == nil {
-		var funds api.FundsResponse
-		funds, err = api.FundsRoute.Answer(pr, api.Nothing{})
+		var funds booksapi.FundsResponse
+		funds, err = booksapi.FundsRoute.Answer(pr, api.Nothing{})
 		d.Funds = funds.Funds
 	}
 	return kit.Page{Template: "shop-stock", Title: "Stock", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr, lawsErr)
@@ -133,7 +136,7 @@ const maxLabels = 12
 
 func showShelfLabels(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d, err := searchShelf(pr, r)
-	after := slices.IndexFunc(d.Items, func(item api.ShelfItem) bool { return item.Code == r.Query("after") })
+	after := slices.IndexFunc(d.Items, func(item ordersapi.ShelfItem) bool { return item.Code == r.Query("after") })
 	d.Items = d.Items[after+1:]
 	d.Items, d.More = d.Items[:min(len(d.Items), maxLabels)], len(d.Items) > maxLabels
 	for _, item := range d.Items {

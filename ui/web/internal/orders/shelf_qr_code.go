@@ -6,6 +6,8 @@ import (
 	"net/url"
 
 	"coop/ui/api"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -15,19 +17,19 @@ const qrCodePath = "/payments/code"
 
 // qrCodePage is the data of that page.
 type qrCodePage struct {
-	api.Code
+	ordersapi.Code
 	Picture template.HTML
-	Units   []api.Unit
+	Units   []decideapi.Unit
 }
 
 func showQRCode(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d qrCodePage
 	q := r.URL.Query()
-	wanted := api.MakeCodeRequest{Amount: q.Get("amount"), Unit: q.Get("unit"), For: q.Get("for")}
-	if d.Code, err = api.MakeCodeRoute.Answer(pr, wanted); err != nil {
+	wanted := ordersapi.MakeCodeRequest{Amount: q.Get("amount"), Unit: q.Get("unit"), For: q.Get("for")}
+	if d.Code, err = ordersapi.MakeCodeRoute.Answer(pr, wanted); err != nil {
 		return out, err
 	}
-	laws, lawsErr := api.BylawsRoute.Answer(pr, api.Nothing{})
+	laws, lawsErr := decideapi.BylawsRoute.Answer(pr, api.Nothing{})
 	d.Units = laws.Units
 	d.Picture, err = shared.DrawCode(d.Text, r.Say("QR code"))
 	return kit.Page{Template: "qr-code", Title: "QR code", Data: d}, cmp.Or(err, lawsErr)
@@ -39,7 +41,7 @@ func scanPaymentCode(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	c, err := kit.Call(v, api.ReadCodeRoute, api.ReadCodeRequest{Text: text})
+	c, err := kit.Call(v, ordersapi.ReadCodeRoute, ordersapi.ReadCodeRequest{Text: text})
 	switch {
 	case err != nil:
 		return "", err

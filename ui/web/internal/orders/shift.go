@@ -7,13 +7,15 @@ import (
 
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
 // shiftsPage lists the upcoming shifts and everyone's participation.
 type shiftsPage struct {
-	api.ShiftsResponse
-	Participation api.ParticipationResponse
+	ordersapi.ShiftsResponse
+	Participation ordersapi.ParticipationResponse
 }
 
 // LastDay returns the last day of the period that the page shows.
@@ -25,8 +27,8 @@ func (p shiftsPage) DayBefore() string {
 }
 
 func showShifts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.ShiftsRoute.Answer(pr, api.Nothing{})
-	points, pointsErr := api.ParticipationRoute.Answer(pr, api.ParticipationRequest{Day: r.Query("day")})
+	all, err := ordersapi.ShiftsRoute.Answer(pr, api.Nothing{})
+	points, pointsErr := ordersapi.ParticipationRoute.Answer(pr, ordersapi.ParticipationRequest{Day: r.Query("day")})
 	return kit.Page{Template: "shifts", Title: "Shifts", Data: shiftsPage{all, points}, Live: "shifts"},
 		cmp.Or(err, pointsErr)
 }
@@ -37,27 +39,27 @@ func showShiftForm(*api.Presenter, *kit.Request) (kit.Page, error) {
 
 // shiftPage shows all dates of one shift.
 type shiftPage struct {
-	api.ShiftsResponse
+	ordersapi.ShiftsResponse
 	People []api.Who // those whom the organizer can add as attendees
 	Points int       // for attending an open date
 	Mine   bool      // whether the user organizes it
 }
 
 // Unconfirmed returns the people with a place on a date whose attendance the user can still confirm.
-func (shiftPage) Unconfirmed(d api.ShiftDate, me *api.Who) []api.Who {
+func (shiftPage) Unconfirmed(d ordersapi.ShiftDate, me *api.Who) []api.Who {
 	return slices.DeleteFunc(slices.Clone(d.SignedUp), func(w api.Who) bool {
 		return w.ID == me.ID || slices.Contains(d.Attended, w)
 	})
 }
 
 func showShift(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.ShiftRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	all, err := ordersapi.ShiftRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	if err != nil {
 		return kit.Page{}, err
 	}
 	s, _ := pr.State.Shifts.Shifts.Get(all.Dates[0].Shift)
 	d := shiftPage{ShiftsResponse: all, Points: int(s.Points), Mine: s.MayOrganise(pr.State.People, pr.Me)}
-	people, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
+	people, err := peopleapi.MembersRoute.Whole(pr, peopleapi.MembersRequest{})
 	for _, m := range people.Members {
 		if m.ID != pr.Me.ID {
 			d.People = append(d.People, api.Who{ID: m.ID, Name: m.Name})

@@ -7,14 +7,15 @@ import (
 	"coop/internal/parse"
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
 )
 
 // shiftEditPage has the form that edits a shift, or the one that moves one of its dates.
 type shiftEditPage struct {
-	Shift          api.ShiftDate  // its first date
-	Places, Points string         // those of its open dates
-	Date           *api.ShiftDate // the date that the address selects
+	Shift          ordersapi.ShiftDate  // its first date
+	Places, Points string               // those of its open dates
+	Date           *ordersapi.ShiftDate // the date that the address selects
 }
 
 func showShiftEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -22,7 +23,7 @@ func showShiftEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if err != nil {
 		return kit.Page{}, err
 	}
-	all, err := api.ShiftRoute.Answer(pr, api.IDRequest{ID: s.ID.String()})
+	all, err := ordersapi.ShiftRoute.Answer(pr, api.IDRequest{ID: s.ID.String()})
 	d := shiftEditPage{Shift: all.Dates[0], Places: strconv.Itoa(int(s.Places)), Points: strconv.Itoa(int(s.Points))}
 	if typed := r.Query("date"); typed != "" {
 		n, _ := parse.Int[int](typed)

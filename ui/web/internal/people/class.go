@@ -8,6 +8,7 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -31,16 +32,16 @@ var classSubject = kit.Subject{
 
 // classesPage is the data of the page of classes.
 type classesPage struct {
-	Classes []api.MemberClass
+	Classes []peopleapi.MemberClass
 	Votes   bool // whether the user can make proposals
 }
 
 // showClasses shows all classes, or the one that the path names.
 func showClasses(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	all, err := api.ClassesRoute.Answer(pr, api.Nothing{})
+	all, err := peopleapi.ClassesRoute.Answer(pr, api.Nothing{})
 	d := classesPage{all.Classes, shared.MayPropose(pr)}
 	if only := r.PathValue("id"); only != "" {
-		d.Classes = slices.DeleteFunc(d.Classes, func(c api.MemberClass) bool { return c.ID.String() != only })
+		d.Classes = slices.DeleteFunc(d.Classes, func(c peopleapi.MemberClass) bool { return c.ID.String() != only })
 		if len(d.Classes) == 0 {
 			err = reason.New("class/unknown", only)
 		}
@@ -49,7 +50,7 @@ func showClasses(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // ChangePath returns the address of the form that changes c, with its current terms filled in.
-func (classesPage) ChangePath(c api.MemberClass) string {
+func (classesPage) ChangePath(c peopleapi.MemberClass) string {
 	query := url.Values{
 		"what": {proposal.EffectClass}, "name": {c.Name}, "vote": {people.Voting}, "unit": {c.Unit},
 		"dues": {shared.PresetAmount(c.Dues)}, "limit": {shared.PresetAmount(c.Limit)},
@@ -61,7 +62,7 @@ func (classesPage) ChangePath(c api.MemberClass) string {
 }
 
 // MovePath returns the address of the form that moves people to c. It selects those who have agreed to that.
-func (classesPage) MovePath(c api.MemberClass) string {
+func (classesPage) MovePath(c peopleapi.MemberClass) string {
 	query := url.Values{"what": {proposal.EffectClassMove}, "name": {c.Name}}
 	for _, who := range c.Consenting[:min(len(c.Consenting), proposal.MaxMembers)] {
 		query.Add("who", who.ID.String())

@@ -4,17 +4,18 @@ import (
 	"coop/crdt/coop"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
 // privateDetailsPage shows one person's private details.
 type privateDetailsPage struct {
-	api.PersonDetailsResponse
+	peopleapi.PersonDetailsResponse
 	MayEdit bool // a helper can only read them
 }
 
 func showPrivateDetails(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	details, err := api.PrivateDetailsRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")})
+	details, err := peopleapi.PrivateDetailsRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")})
 	d := privateDetailsPage{details, coop.CheckSetsDetails(pr.Me, details.Who.ID) == nil}
 	return kit.Page{Template: "private-details", Title: "Private details", Data: d, Style: "messages"}, err
 }
@@ -30,11 +31,11 @@ func savePrivateDetails(v *kit.Request) (string, error) {
 func listPrivateDetails(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	const perPage = 50
 	if r.Query("save") != "" {
-		all, err := api.PrivateRegisterRoute.Whole(pr, api.PrivateRegisterRequest{})
+		all, err := peopleapi.PrivateRegisterRoute.Whole(pr, peopleapi.PrivateRegisterRequest{})
 		return kit.Page{Download: &kit.Download{Name: "register-private.csv", Body: all.CSV()}}, err
 	}
 	page := api.Page{After: r.Query("after"), Limit: perPage}
-	d, err := api.PrivateRegisterRoute.Answer(pr, api.PrivateRegisterRequest{Page: page})
+	d, err := peopleapi.PrivateRegisterRoute.Answer(pr, peopleapi.PrivateRegisterRequest{Page: page})
 	return kit.Page{Template: "private-register", Title: "Private details", Data: d, Style: "messages",
 		Live: "details"}, err
 }

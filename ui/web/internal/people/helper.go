@@ -16,6 +16,7 @@ import (
 	"coop/node/service/people"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -48,7 +49,7 @@ func findHelperChoices(pr *api.Presenter, withoutDevice bool, but record.ID) (c 
 		}
 	}
 	slices.Sort(c.Roles)
-	c.People, c.Roles = kit.SortedByName(pr.People(ids)), slices.Compact(c.Roles)
+	c.People, c.Roles = kit.SortedByName(peopleapi.People(pr, ids)), slices.Compact(c.Roles)
 	for _, total := range people.UsualTotals(pr.State.People) {
 		limit := api.Amount{Unit: total.Unit}
 		u, _ := pr.State.People.Unit(total.Unit)
@@ -69,7 +70,7 @@ func newMemberChoices(pr *api.Presenter) helperChoices {
 
 // helpersPage shows who acts for a person, and for whom they act.
 type helpersPage struct {
-	api.HelpersResponse
+	peopleapi.HelpersResponse
 	Mine, Left bool
 	Oversees   bool // whether the user is an officer and the person has no device
 	MayAdd     bool
@@ -83,7 +84,7 @@ type helpersPage struct {
 
 func showHelpers(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := helpersPage{Search: r.Query("name")}
-	if d.HelpersResponse, err = api.HelpersRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")}); err != nil {
+	if d.HelpersResponse, err = peopleapi.HelpersRoute.Answer(pr, api.WhoRequest{Who: r.PathValue("id")}); err != nil {
 		return out, err
 	}
 	people := pr.State.People
@@ -101,7 +102,9 @@ func showHelpers(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	}
 	d.Unsignable = d.Change != nil && !hasOtherOfficer(people, d.Change.By.ID)
 	query := listing.NewQuery(d.Search, "")
-	d.Accounts = slices.DeleteFunc(d.Accounts, func(a api.Authorization) bool { return !query.Finds(a.Owner.Name) })
+	d.Accounts = slices.DeleteFunc(d.Accounts, func(a peopleapi.Authorization) bool {
+		return !query.Finds(a.Owner.Name)
+	})
 	d.Accounts = d.Accounts[:min(len(d.Accounts), kit.MaxSwitchAccounts)]
 	return kit.Page{Template: "helpers", Title: "Helpers", Data: d}, nil
 }
@@ -205,7 +208,7 @@ func inviteHousehold(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.InviteHouseholdRoute,
+	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, peopleapi.InviteHouseholdRoute,
 		people.Powers{Limits: limits})
 	v.PostForm.Set("code", made.Code)
 	return kit.ShowAgain, err

@@ -12,6 +12,9 @@ import (
 	"coop/node/service/people"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -39,9 +42,9 @@ func (d printPage) MonthURL(months int) string {
 type printedNotice struct {
 	To                 api.Who
 	Title, Place, Text string
-	At                 time.Time     // when the meeting starts, or voting ends
-	Proposal           *api.Proposal // nil for a meeting
-	Items              []string      // the titles of a meeting's proposals
+	At                 time.Time           // when the meeting starts, or voting ends
+	Proposal           *decideapi.Proposal // nil for a meeting
+	Items              []string            // the titles of a meeting's proposals
 }
 
 // recipients returns the people on the requested page, and sets d.More.
@@ -57,7 +60,7 @@ func (d *printPage) recipients(pr *api.Presenter, q url.Values) []api.Who {
 	if end < len(ids) {
 		d.More = "?" + q.Encode()
 	}
-	return kit.SortedByName(pr.People(ids))[skip:end]
+	return kit.SortedByName(peopleapi.People(pr, ids))[skip:end]
 }
 
 func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -72,7 +75,7 @@ func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 				continue
 			}
 			s := shared.StatementPage{Since: d.Month, Until: d.Month.AddDate(0, 1, -1)}
-			s.StatementResponse, err = shared.WholeStatement(pr, api.StatementRequest{
+			s.StatementResponse, err = shared.WholeStatement(pr, booksapi.StatementRequest{
 				Who: who.ID.String(), Unit: unit,
 				From: s.Since.Format(time.DateOnly), To: s.Until.Format(time.DateOnly),
 			})
@@ -106,7 +109,7 @@ func showHelperNotices(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 			d.Notices = append(d.Notices, n)
 		}
 		for _, open := range people.OpenAbout(pr.View, who.ID) {
-			p, err := api.ProposalRoute.Answer(pr, api.IDRequest{ID: open.ID.String()})
+			p, err := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: open.ID.String()})
 			if err != nil {
 				return out, err
 			}

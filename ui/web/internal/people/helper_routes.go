@@ -3,7 +3,7 @@ package people
 import (
 	"coop/node/service/people"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -42,17 +42,18 @@ var helperSubject = kit.Subject{
 
 func helperTaskStyles(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 	helping := f.Say("People you help")
-	overseeing := kit.TaskStyle{Heading: f.Say("Helpers"), Path: func(t api.Task) string {
+	overseeing := kit.TaskStyle{Heading: f.Say("Helpers"), Path: func(t allapi.Task) string {
 		return helpersPath + "/" + t.People[0].ID.String()
 	}}
 	return map[view.TaskKind]kit.TaskStyle{
-		people.TaskHelp: {Heading: helping, Action: f.Say("Use this account"), Path: func(t api.Task) string {
+		people.TaskHelp: {Heading: helping, Action: f.Say("Use this account"), Path: func(t allapi.Task) string {
 			return "/?" + kit.ActingField + "=" + t.People[0].ID.String()
 		}},
-		people.TaskPrintStatements: {Heading: helping, Action: f.Say("Print statements"), Path: func(api.Task) string {
-			return helperStatementsPath + "?month=" +
-				shared.StartOfMonth(f.Time.Local()).AddDate(0, -1, 0).Format(monthValue)
-		}},
+		people.TaskPrintStatements: {Heading: helping, Action: f.Say("Print statements"),
+			Path: func(allapi.Task) string {
+				return helperStatementsPath + "?month=" +
+					shared.StartOfMonth(f.Time.Local()).AddDate(0, -1, 0).Format(monthValue)
+			}},
 		people.TaskPrintNotice: {
 			Heading: helping, Action: f.Say("Print notices"), Path: kit.FixedPath(helperNoticesPath),
 		},

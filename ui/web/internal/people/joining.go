@@ -3,11 +3,12 @@ package people
 import (
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
 func showJoining(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	d, err := api.JoiningRoute.Answer(pr, api.Nothing{})
+	d, err := peopleapi.JoiningRoute.Answer(pr, api.Nothing{})
 	return kit.Page{Template: "agreement", Title: "Becoming a member", Data: d}, err
 }
 
@@ -18,27 +19,27 @@ func answerQuestions(v *kit.Request) (string, error) {
 
 // profilesPage is a page of the profiles that match a search.
 type profilesPage struct {
-	api.ProfilesResponse
+	peopleapi.ProfilesResponse
 	Search string
 }
 
 func listProfiles(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	const perPage = 50
 	asked := r.URL.Query()
-	q := api.ProfilesRequest{Search: asked.Get("q"), Page: api.Page{Limit: perPage, After: asked.Get("after")}}
-	all, err := api.ProfilesRoute.Answer(pr, q)
+	q := peopleapi.ProfilesRequest{Search: asked.Get("q"), Page: api.Page{Limit: perPage, After: asked.Get("after")}}
+	all, err := peopleapi.ProfilesRoute.Answer(pr, q)
 	d := profilesPage{all, q.Search}
 	return kit.Page{Template: "profiles", Title: "Skills and contacts", Data: d, Live: "profiles"}, err
 }
 
 // profileForm is the data of the form for the user's own profile.
 type profileForm struct {
-	api.Profile
+	peopleapi.Profile
 	Erasable bool // whether the user has a profile or answers to erase
 }
 
 func editProfile(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
-	me, err := api.MemberRoute.Answer(pr, api.WhoRequest{Who: pr.Me.ID.String()})
+	me, err := peopleapi.MemberRoute.Answer(pr, api.WhoRequest{Who: pr.Me.ID.String()})
 	d := profileForm{Erasable: me.Profile != nil || me.Application != nil}
 	if me.Profile != nil {
 		d.Profile = *me.Profile

@@ -3,7 +3,7 @@ package people
 import (
 	"coop/node/service/people"
 	"coop/node/view"
-	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -33,7 +33,7 @@ var joiningSubject = kit.Subject{
 		return map[view.TaskKind]kit.TaskStyle{
 			people.TaskHearing: {Tab: kit.DecisionsMenu, Heading: heading, Action: f.Say("Read and respond")},
 			people.TaskSuspended: {Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("View details"),
-				Path: func(api.Task) string { return "/people/" + f.Status.Me.ID.String() }},
+				Path: func(allapi.Task) string { return "/people/" + f.Status.Me.ID.String() }},
 			people.TaskAgreement: {
 				Tab: kit.PeopleMenu, Heading: heading, Action: f.Say("Read the agreement"), Path: joining,
 			},

@@ -9,6 +9,8 @@ import (
 	"coop/internal/lab/tier"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -54,8 +56,8 @@ func TestLinkedMemberHasOneBalance(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	chi, _, _ := linkedCoop(t)
-	client := api.Direct(api.New(chi.Node, words.English, api.Process{}))
-	accounts, err := api.Call(t.Context(), client, api.AccountsRoute, api.AccountRequest{})
+	client := api.Direct(allapi.New(chi.Node, words.English, api.Process{}))
+	accounts, err := api.Call(t.Context(), client, booksapi.AccountsRoute, booksapi.AccountRequest{})
 	rows := map[string]int{} // one for each unit
 	for _, b := range accounts.Balances {
 		rows[b.Who.Name]++

@@ -9,6 +9,8 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -28,7 +30,7 @@ type peoplePage struct {
 type peopleGroup struct {
 	Standing     string
 	Count        int // on all pages
-	People       []api.Member
+	People       []peopleapi.Member
 	More         string       // URL of the next page, or "" on the last
 	MemberCredit []api.Amount // see memberCredit
 }
@@ -60,7 +62,7 @@ func showPeople(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		standings, page = []string{d.Filter}, api.Page{After: q.Get("after"), Limit: maxPeoplePerPage}
 	}
 	for _, standing := range standings {
-		a, err := api.MembersRoute.Answer(pr, api.MembersRequest{Standing: standing, Page: page})
+		a, err := peopleapi.MembersRoute.Answer(pr, peopleapi.MembersRequest{Standing: standing, Page: page})
 		if err != nil {
 			return out, err
 		}
@@ -79,7 +81,7 @@ func showPeople(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // separateSuspended gives the suspended members of g a group of their own, and leaves out groups without people.
 func (g peopleGroup) separateSuspended(pr *api.Presenter) []peopleGroup {
-	suspended, all := peopleGroup{Standing: api.Suspended}, g.People
+	suspended, all := peopleGroup{Standing: peopleapi.Suspended}, g.People
 	for id := range pr.State.People.Suspensions.All() {
 		if m, _ := pr.State.People.Members.Get(id); m.Full() && m.Status.String() == g.Standing {
 			suspended.Count++
@@ -87,7 +89,7 @@ func (g peopleGroup) separateSuspended(pr *api.Presenter) []peopleGroup {
 	}
 	g.Count, g.People = g.Count-suspended.Count, nil
 	for _, m := range all {
-		if m.ShownStanding() == api.Suspended {
+		if m.ShownStanding() == peopleapi.Suspended {
 			suspended.People = append(suspended.People, m)
 		} else {
 			g.People = append(g.People, m)
@@ -105,13 +107,13 @@ func (d *peoplePage) fillOverview(pr *api.Presenter) (err error) {
 		return err
 	}
 	for _, office := range member.Offices() {
-		a, err := api.MembersRoute.Answer(pr, api.MembersRequest{Office: office})
+		a, err := peopleapi.MembersRoute.Answer(pr, peopleapi.MembersRequest{Office: office})
 		if err != nil {
 			return err
 		}
 		d.Roles = append(d.Roles, roleHolders{office, displayNames(a.Members)})
 	}
-	tellers, err := api.TellersRoute.Answer(pr, api.Nothing{})
+	tellers, err := computerapi.TellersRoute.Answer(pr, api.Nothing{})
 	d.Quorum = tellers.Needs
 	for _, t := range tellers.Tellers {
 		d.Tellers = append(d.Tellers, t.Member)
@@ -138,7 +140,7 @@ func memberCredit(pr *api.Presenter) (limits []api.Amount) {
 }
 
 // displayNames applies [shared.DisplayName] to each person.
-func displayNames(all []api.Member) (who []api.Who) {
+func displayNames(all []peopleapi.Member) (who []api.Who) {
 	for _, m := range all {
 		who = append(who, shared.DisplayName(m))
 	}
@@ -146,7 +148,7 @@ func displayNames(all []api.Member) (who []api.Who) {
 }
 
 // Called is [shared.DisplayName] for templates.
-func (f peopleHelpers) Called(m api.Member) api.Who { return shared.DisplayName(m) }
+func (f peopleHelpers) Called(m peopleapi.Member) api.Who { return shared.DisplayName(m) }
 
 // onlineWindow is how long a person counts as online after this node last heard from them.
 const onlineWindow = time.Minute
@@ -176,7 +178,7 @@ func (f peopleHelpers) Office(office string) template.HTML {
 }
 
 // About returns the line below a name in the directory: roles, presence and any debt left behind.
-func (f peopleHelpers) About(m api.Member) template.HTML {
+func (f peopleHelpers) About(m peopleapi.Member) template.HTML {
 	var parts []template.HTML
 	isUser := f.Status.Me != nil && m.ID == f.Status.Me.ID
 	if isUser {
@@ -212,7 +214,7 @@ func (f peopleHelpers) About(m api.Member) template.HTML {
 }
 
 // isFormer reports whether a person has left or was expelled.
-func isFormer(m api.Member) bool { return slices.Contains(standingsByFilter["gone"], m.Standing) }
+func isFormer(m peopleapi.Member) bool { return slices.Contains(standingsByFilter["gone"], m.Standing) }
 
 // peopleHelpers has the template helpers for people and invitations.
 type peopleHelpers struct{ kit.Frame }

@@ -13,6 +13,7 @@ import (
 	"coop/node/service/people"
 	"coop/sync/fromhome/phoneaddr"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -22,7 +23,7 @@ type invitationsPage struct {
 	requestList
 	handOn
 	Code         *invitationCode // the invitation that was just created, or nil
-	Open         []api.Invite
+	Open         []peopleapi.Invite
 	Admins       []api.Who    // the people who may invite
 	Others       []api.Who    // the people for whom the user can create a recovery invitation
 	DefaultDays  int          // how long an invitation is valid according to the bylaws
@@ -89,17 +90,17 @@ func showInvitations(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 	if d.requestList, err = joinRequests(pr); err != nil {
 		return out, err
 	}
-	open, err := api.InvitesRoute.Whole(pr, api.InvitesRequest{State: "open"})
+	open, err := peopleapi.InvitesRoute.Whole(pr, peopleapi.InvitesRequest{State: "open"})
 	if err != nil {
 		return out, err
 	}
 	d.Open = open.Invites
-	admins, err := api.MembersRoute.Answer(pr, api.MembersRequest{Office: member.Sponsor})
+	admins, err := peopleapi.MembersRoute.Answer(pr, peopleapi.MembersRequest{Office: member.Sponsor})
 	if err != nil {
 		return out, err
 	}
 	d.Admins = displayNames(admins.Members)
-	everyone, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
+	everyone, err := peopleapi.MembersRoute.Whole(pr, peopleapi.MembersRequest{})
 	for _, m := range everyone.Members {
 		if m.ID != pr.Me.ID && m.Standing != "awaited" && !isFormer(m) && !m.WithoutDevice {
 			d.Others = append(d.Others, shared.DisplayName(m))
@@ -119,14 +120,14 @@ func readInvitation(v kit.Translator, pr *api.Presenter, code string) (*invitati
 		d.UsesLeft, d.Household = int(known.Uses-known.Used), pr.State.People.ForHousehold(known)
 	}
 	if i.Member != (record.ID{}) {
-		who, err := api.MemberRoute.Answer(pr, api.WhoRequest{Who: i.Member.String()})
+		who, err := peopleapi.MemberRoute.Answer(pr, api.WhoRequest{Who: i.Member.String()})
 		if err != nil {
 			return nil, err
 		}
 		d.For = new(shared.DisplayName(who))
 	}
-	d.FromAfar = pr.InvitationFromAfar(i)
-	d.ForPhones = pr.InvitationForPhones(i)
+	d.FromAfar = peopleapi.InvitationFromAfar(pr, i)
+	d.ForPhones = peopleapi.InvitationForPhones(pr, i)
 	laws, label := pr.State.People.Bylaws, v.Say("QR code of the invitation")
 	d.Hosted = laws.Text(member.HostName) != ""
 	if d.AppAddress, d.AppLink = laws.Text(member.AppAddress), laws.AppLink(d.Text); d.AppLink != "" {
@@ -139,7 +140,7 @@ func readInvitation(v kit.Translator, pr *api.Presenter, code string) (*invitati
 
 // createInvitation creates an invitation and shows it in the response, without a redirect. See [invitationCode].
 func createInvitation(v *kit.Request) (string, error) {
-	q := api.InviteRequest{Uses: 1, Device: v.Typed("device") != "", Of: v.Typed("who")}
+	q := peopleapi.InviteRequest{Uses: 1, Device: v.Typed("device") != "", Of: v.Typed("who")}
 	q.WithPhrase = v.Typed("with-phrase") != ""
 	if !q.Device && q.Of == "" {
 		var err error
@@ -152,7 +153,7 @@ func createInvitation(v *kit.Request) (string, error) {
 		}
 		q.Hours, q.Asks = days*24, true // someone must compare the verification code
 	}
-	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, api.InviteRoute, q)
+	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, peopleapi.InviteRoute, q)
 	if err != nil {
 		return "", err
 	}
@@ -197,4 +198,4 @@ func RevokeInvitation(v *kit.Request) (string, error) {
 }
 
 // UsesLeft returns how many more people can join with an invitation.
-func (f peopleHelpers) UsesLeft(i api.Invite) int { return int(i.Uses - i.Used) }
+func (f peopleHelpers) UsesLeft(i peopleapi.Invite) int { return int(i.Uses - i.Used) }

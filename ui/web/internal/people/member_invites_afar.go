@@ -2,23 +2,25 @@ package people
 
 import (
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
 // turnOnFromHome lets the invitation on screen be used from another network.
 func turnOnFromHome(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.SetFromHomeRoute, api.SetFromHomeRequest{On: true})
+	_, err := kit.Call(v, computerapi.SetFromHomeRoute, computerapi.SetFromHomeRequest{On: true})
 	return "", err
 }
 
 // addPhoneAddress puts this computer's internet address into the invitation on screen.
 func addPhoneAddress(v *kit.Request) (string, error) {
 	return kit.ShowAgain, v.ReadView(func(pr *api.Presenter) error {
-		addr, err := pr.PhoneAddr()
+		addr, err := peopleapi.PhoneAddr(pr)
 		if err != nil {
 			return err
 		}
-		code, err := api.WithPhoneAddr(v.Typed("code"), addr)
+		code, err := peopleapi.WithPhoneAddr(v.Typed("code"), addr)
 		if err == nil {
 			v.PostForm.Set("code", code)
 		}

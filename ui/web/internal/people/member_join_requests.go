@@ -11,6 +11,7 @@ import (
 	"coop/node/service/people"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -19,12 +20,12 @@ import (
 
 // requestList is the data of the template "join-requests".
 type requestList struct {
-	Requests []api.Newcomer // those made to this node, followed by those that other members forwarded
-	Hidden   int            // number of recovery requests that are left out
+	Requests []peopleapi.Newcomer // those made to this node, followed by those that other members forwarded
+	Hidden   int                  // number of recovery requests that are left out
 }
 
 func joinRequests(pr *api.Presenter) (requestList, error) {
-	a, err := api.NewcomersRoute.Answer(pr, api.Nothing{})
+	a, err := peopleapi.NewcomersRoute.Answer(pr, api.Nothing{})
 	return requestList{append(a.Newcomers, a.Carried...), a.Hidden}, err
 }
 
@@ -32,7 +33,7 @@ func joinRequests(pr *api.Presenter) (requestList, error) {
 // With the field "member", it also takes the step towards membership that the card announced.
 func ApproveRequest(v *kit.Request) (string, error) {
 	cmd := people.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""}
-	var approved api.Newcomer
+	var approved peopleapi.Newcomer
 	var isAdmin bool
 	err := v.ReadView(func(pr *api.Presenter) error {
 		pending, err := joinRequests(pr)
@@ -104,7 +105,7 @@ func supportGuest(v *kit.Request, guest string, endorse bool) error {
 }
 
 // describeApproval says what an approved request has made of the applicant.
-func describeApproval(v *kit.Request, request api.Newcomer) template.HTML {
+func describeApproval(v *kit.Request, request peopleapi.Newcomer) template.HTML {
 	var partner, awaitsLink bool
 	_ = v.ReadView(func(pr *api.Presenter) error { // without a view, the general sentence will do
 		people := pr.State.People
@@ -127,7 +128,7 @@ func describeApproval(v *kit.Request, request api.Newcomer) template.HTML {
 
 // RefuseRequest refuses a join or recovery request on this computer.
 func RefuseRequest(v *kit.Request) (string, error) {
-	refused, err := kit.Call(v, api.RefuseRoute, api.RefuseRequest{Who: v.Typed("id")})
+	refused, err := kit.Call(v, peopleapi.RefuseRoute, peopleapi.RefuseRequest{Who: v.Typed("id")})
 	if err == nil {
 		v.SetConfirmation(v.Say("You refused the request from {0}.", kit.Isolated(refused.Name)) + " " +
 			v.Say("If an invitation has reached the wrong person, it can be revoked under People › Invitations."))
@@ -136,8 +137,8 @@ func RefuseRequest(v *kit.Request) (string, error) {
 }
 
 // Namesake reports whether another applicant uses the same name as n.
-func (f peopleHelpers) Namesake(n api.Newcomer) bool {
-	return slices.ContainsFunc(f.Status.JoinRequests(), func(o api.Newcomer) bool {
+func (f peopleHelpers) Namesake(n peopleapi.Newcomer) bool {
+	return slices.ContainsFunc(f.Status.JoinRequests(), func(o peopleapi.Newcomer) bool {
 		return o.ID != n.ID && text.Same(o.Name, n.Name)
 	})
 }

@@ -12,6 +12,10 @@ import (
 	"coop/node/outside"
 	"coop/node/service/people"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -21,16 +25,16 @@ const maxPersonItems = 12
 
 // personPage is the data of a person's page.
 type personPage struct {
-	api.Member
+	peopleapi.Member
 	Who               api.Who
 	Mine              bool // whether it is the user's own page
 	ShowsAccount      bool // whether the user may see the person's balances and helpers
 	ReadsDetails      bool // whether the user may read the person's private details
 	MayForget         bool // whether the user can record a former member's request to erase their profile
-	Listings          []api.Listing
-	Balances          []api.Balance
-	Payments          []api.Payment  // the latest between this person and the user
-	Decisions         []api.Proposal // the latest about this person; see setDecisions
+	Listings          []marketapi.Listing
+	Balances          []booksapi.Balance
+	Payments          []api.Payment        // the latest between this person and the user
+	Decisions         []decideapi.Proposal // the latest about this person; see setDecisions
 	HasOlderDecisions bool
 	Address           string // where other co-ops can pay them, or ""
 }
@@ -48,13 +52,13 @@ var changesStanding = map[string]bool{
 }
 
 // setDecisions keeps the effects that concern this person, except those that the status history already shows.
-func (d *personPage) setDecisions(about api.ProposalsResponse) {
+func (d *personPage) setDecisions(about decideapi.ProposalsResponse) {
 	d.HasOlderDecisions = about.Next != ""
 	for _, p := range about.Proposals {
-		inHistory := slices.ContainsFunc(d.Became, func(b api.Became) bool {
+		inHistory := slices.ContainsFunc(d.Became, func(b peopleapi.Became) bool {
 			return b.Decision != nil && b.Decision.ID == p.ID
 		})
-		p.Effects = slices.DeleteFunc(p.Effects, func(e api.Effect) bool {
+		p.Effects = slices.DeleteFunc(p.Effects, func(e decideapi.Effect) bool {
 			concerns := slices.ContainsFunc(e.Who, func(who api.Who) bool { return who.ID == d.ID })
 			return !concerns || (inHistory && changesStanding[e.Kind])
 		})
@@ -82,7 +86,7 @@ func showPerson(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		Mine: id == pr.Me.ID, ShowsAccount: pr.SeesBalance(id), ReadsDetails: people.ReadsDetailsOf(pr.View, id),
 	}
 	d.Address = outside.AddressOf(&pr.State.Acts, id)
-	if d.Member, err = api.MemberRoute.Answer(pr, api.WhoRequest{Who: id.String()}); err != nil {
+	if d.Member, err = peopleapi.MemberRoute.Answer(pr, api.WhoRequest{Who: id.String()}); err != nil {
 		return out, err
 	}
 	d.Who = shared.DisplayName(d.Member)
@@ -90,19 +94,20 @@ func showPerson(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		hasTexts := d.Profile != nil || pr.State.People.Has(member.SealedTexts)
 		d.MayForget = hasTexts && pr.Me.Holds(member.Sponsor) && pr.State.KeepsProfile(m)
 	}
-	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: id.String()})
+	accounts, err := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: id.String()})
 	if err != nil {
 		return out, err
 	}
 	d.Balances = accounts.Balances
 	page := api.Page{Limit: maxPersonItems}
-	listings, err := api.ListingsRoute.Answer(pr,
-		api.ListingsRequest{Owner: id.String(), Sort: api.SortNewest, Page: page})
+	listings, err := marketapi.ListingsRoute.Answer(pr,
+		marketapi.ListingsRequest{Owner: id.String(), Sort: marketapi.SortNewest, Page: page})
 	if err != nil {
 		return out, err
 	}
 	d.Listings = listings.Listings
-	about, err := api.ProposalsRoute.Answer(pr, api.ProposalsRequest{Status: "passed", About: id.String(), Page: page})
+	about, err := decideapi.ProposalsRoute.Answer(pr,
+		decideapi.ProposalsRequest{Status: "passed", About: id.String(), Page: page})
 	if err != nil {
 		return out, err
 	}
@@ -115,8 +120,8 @@ func showPerson(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		live += " membership"
 	}
 	if !d.Mine {
-		payments, err := api.PaymentsRoute.Answer(pr,
-			api.PaymentsRequest{Who: id.String(), With: pr.Me.ID.String(), Page: page})
+		payments, err := booksapi.PaymentsRoute.Answer(pr,
+			booksapi.PaymentsRequest{Who: id.String(), With: pr.Me.ID.String(), Page: page})
 		if err != nil {
 			return out, err
 		}

@@ -9,18 +9,19 @@ import (
 	"coop/node/service/computer"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/kit"
 )
 
 // problemsPage is the data of the list of problems.
 type problemsPage struct {
-	Serious  []api.Trouble
-	Harmless []api.Trouble // actions that only arrived after another had settled the matter
-	Peers    []api.Event   // what this node has rejected from peers since it started
+	Serious  []computerapi.Trouble
+	Harmless []computerapi.Trouble // actions that only arrived after another had settled the matter
+	Peers    []api.Event           // what this node has rejected from peers since it started
 }
 
 func showProblems(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	reports, err := api.TroublesRoute.Answer(pr, api.Nothing{})
+	reports, err := computerapi.TroublesRoute.Answer(pr, api.Nothing{})
 	r.SetSeenProblems(reports.Attention)
 	d := problemsPage{Peers: reports.Peers}
 	for _, report := range reports.Troubles {
@@ -37,7 +38,7 @@ func showProblems(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // onlyAddedVotes reports whether a report has nothing but late votes that their polls' pages add to the totals.
-func onlyAddedVotes(pr *api.Presenter, report api.Trouble) bool {
+func onlyAddedVotes(pr *api.Presenter, report computerapi.Trouble) bool {
 	if report.Kind != string(coop.TroubleLate) {
 		return false
 	}
@@ -54,12 +55,12 @@ func onlyAddedVotes(pr *api.Presenter, report api.Trouble) bool {
 }
 
 func showProblem(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	d, err := api.TroubleRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	d, err := computerapi.TroubleRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
 	return kit.Page{Template: "trouble", Title: "Problems", Data: d, Live: "trouble"}, err
 }
 
 // ProblemKind returns the label of a problem's kind.
-func (f peopleHelpers) ProblemKind(t api.Trouble) template.HTML {
+func (f peopleHelpers) ProblemKind(t computerapi.Trouble) template.HTML {
 	if t.Harmless {
 		return f.Say("Arrived too late")
 	}

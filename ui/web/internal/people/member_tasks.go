@@ -6,6 +6,7 @@ import (
 
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -49,7 +50,7 @@ func ProposeGuests(v *kit.Request) (string, error) {
 
 func membersProposal(v *kit.Request, guests []string) (cmd decide.OpenProposal, err error) {
 	err = v.ReadView(func(at *api.Presenter) (err error) {
-		cmd, err = at.MembersProposal(guests)
+		cmd, err = allapi.MembersProposal(at, guests)
 		return err
 	})
 	return cmd, err

@@ -24,6 +24,8 @@ import (
 	"coop/node/service/people"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
+	"coop/ui/api/computerapi"
 	"coop/ui/web/internal/webtest"
 	"coop/ui/words"
 )
@@ -392,8 +394,8 @@ func TestOnlyWorkingInvitationForms(t *testing.T) {
 	webtest.WantNoText(t, b.Get("/people"), "Invite people")
 	webtest.WantNoText(t, b.Post("/invites", "device", "1"), "Create invitation")
 
-	if _, err := api.Call(t.Context(), api.Direct(api.New(bo.Node, words.English, api.Process{})), api.ForgetWordsRoute,
-		api.ForgetWordsRequest{}); err != nil {
+	if _, err := api.Call(t.Context(), api.Direct(allapi.New(bo.Node, words.English, api.Process{})), computerapi.ForgetWordsRoute,
+		computerapi.ForgetWordsRequest{}); err != nil {
 		t.Fatal(err)
 	}
 	page = b.Get("/invites")

@@ -9,6 +9,7 @@ import (
 	"coop/node/service/networks"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -18,9 +19,9 @@ const messagesPerPage = 20
 
 // messagesPage lists the user's conversations, or the messages that match a search.
 type messagesPage struct {
-	api.ConversationsResponse
+	peopleapi.ConversationsResponse
 	Search string
-	Found  api.MessagesResponse
+	Found  peopleapi.MessagesResponse
 	People []api.Who // whom the user can write to
 }
 
@@ -32,10 +33,10 @@ func listConversations(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 	d := messagesPage{Search: r.Query("q"), People: shared.TradingPeople(pr, false)}
 	if d.Search != "" {
 		page := api.Page{After: r.Query("after"), Limit: messagesPerPage}
-		d.Found, err = api.MessagesRoute.Answer(pr, api.MessagesRequest{Search: d.Search, Page: page})
+		d.Found, err = peopleapi.MessagesRoute.Answer(pr, peopleapi.MessagesRequest{Search: d.Search, Page: page})
 	} else {
-		d.ConversationsResponse, err = api.ConversationsRoute.Answer(pr, api.Nothing{})
-		d.Conversations = slices.DeleteFunc(d.Conversations, func(c api.Conversation) bool {
+		d.ConversationsResponse, err = peopleapi.ConversationsRoute.Answer(pr, api.Nothing{})
+		d.Conversations = slices.DeleteFunc(d.Conversations, func(c peopleapi.Conversation) bool {
 			return !messages.HasConversation(pr.View, c.With.ID)
 		})
 	}
@@ -44,7 +45,7 @@ func listConversations(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 
 // conversationPage shows the user's messages with one person, oldest first, and the form for another.
 type conversationPage struct {
-	api.MessagesResponse
+	peopleapi.MessagesResponse
 	With    api.Who
 	About   *api.Item  // what the next message is about, or nil
 	Readers []api.Who  // who will read it, apart from the user
@@ -60,16 +61,19 @@ func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 	if err := cmp.Or(nobody, err); err != nil {
 		return out, err
 	}
-	d := conversationPage{With: pr.People([]record.ID{with.ID})[0], About: pr.MessageSubject(about),
+	d := conversationPage{With: peopleapi.People(pr, []record.ID{with.ID})[0],
+		About: peopleapi.MessageSubject(pr, about),
 		Muted: pr.Hears(messages.ConversationThread(with.ID)) == view.Quiet}
-	q := api.MessagesRequest{With: with.ID.String(), Page: api.Page{After: r.Query("after"), Limit: messagesPerPage}}
-	if d.MessagesResponse, err = api.MessagesRoute.Answer(pr, q); err != nil {
+	q := peopleapi.MessagesRequest{
+		With: with.ID.String(), Page: api.Page{After: r.Query("after"), Limit: messagesPerPage},
+	}
+	if d.MessagesResponse, err = peopleapi.MessagesRoute.Answer(pr, q); err != nil {
 		return out, err
 	}
 	slices.Reverse(d.Messages)
 	d.Later = len(messages.MessageRoles(pr.View, with.ID, pr.State.TradeParties(about))) > 0
 	readers, refusal := messages.MessageReaders(pr.View, with.ID, pr.State.TradeParties(about))
-	d.Readers = pr.People(readers)
+	d.Readers = peopleapi.People(pr, readers)
 	if refusal != nil {
 		d.Refusal = pr.Error(refusal)
 	}
@@ -81,15 +85,15 @@ func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 	if unread, _ := messages.Unread(pr.View, with.ID); unread > 0 {
 		out.Opened = func() {
 			// if that fails, they only stay on Home
-			_, _ = kit.Call(r, api.ReadMessagesRoute, api.WhoRequest{Who: q.With})
+			_, _ = kit.Call(r, peopleapi.ReadMessagesRoute, api.WhoRequest{Who: q.With})
 		}
 	}
 	return out, nil
 }
 
 func muteMessages(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, api.MuteMessagesRoute,
-		api.MuteRequest{Who: v.PathValue("id"), Unmute: v.Typed("do") == "unmute"})
+	_, err := kit.Call(v, peopleapi.MuteMessagesRoute,
+		peopleapi.MuteRequest{Who: v.PathValue("id"), Unmute: v.Typed("do") == "unmute"})
 	return "", err
 }
 

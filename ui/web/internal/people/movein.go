@@ -10,6 +10,7 @@ import (
 	"coop/node/service"
 	"coop/node/view"
 	"coop/ui/api"
+	"coop/ui/api/allapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -17,9 +18,9 @@ import (
 // moveInPage is the form for uploading another program's export, and then its preview.
 type moveInPage struct {
 	Sources, Units []string
-	Names          []string            // the accounts to suggest
-	Packed         string              // the file, compressed for a hidden field
-	Preview        *api.MoveInResponse // nil before a readable file is uploaded
+	Names          []string               // the accounts to suggest
+	Packed         string                 // the file, compressed for a hidden field
+	Preview        *allapi.MoveInResponse // nil before a readable file is uploaded
 	Helpers        helperChoices
 }
 
@@ -27,7 +28,7 @@ func showMoveIn(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := moveInPage{Sources: movein.Sources(), Units: view.Units(pr.State)}
 	if cmd, ok := r.Result.(service.MoveIn); ok {
 		d.Helpers = newMemberChoices(pr)
-		preview, err := pr.PreviewMoveIn(cmd)
+		preview, err := allapi.PreviewMoveIn(pr, cmd)
 		if err != nil {
 			r.Err = cmp.Or(r.Err, r.LocalizeError(pr.Error(err)))
 			r.PostForm.Set("packed", kit.PackFile(cmd.File)) // for a question about it
@@ -83,8 +84,8 @@ func importMove(v *kit.Request) (string, error) {
 	if _, err := previewMove(v); err != nil {
 		return "", err
 	}
-	q := api.MoveInRequest{MoveIn: v.Result.(service.MoveIn)}
-	done, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, api.MoveInRoute, q)
+	q := allapi.MoveInRequest{MoveIn: v.Result.(service.MoveIn)}
+	done, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, allapi.MoveInRoute, q)
 	switch {
 	case err != nil:
 		return "", err
@@ -103,7 +104,7 @@ func importMove(v *kit.Request) (string, error) {
 }
 
 // Assignable reports whether the user can still choose the account of a row.
-func (moveInPage) Assignable(r api.MovedRow) bool {
+func (moveInPage) Assignable(r allapi.MovedRow) bool {
 	return r.Status != string(service.MoveKnown) && r.Status != string(service.MoveProposed) &&
 		(r.Status != string(service.MoveEmpty) || strings.Trim(r.Amount, "0.") != "")
 }

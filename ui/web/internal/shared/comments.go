@@ -4,7 +4,7 @@ import (
 	"maps"
 
 	"coop/node/service/market"
-	"coop/ui/api"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -43,7 +43,7 @@ func UnhideContent(v *kit.Request) (string, error) {
 }
 
 func hideLocally(v *kit.Request) (string, error) {
-	q := api.HideRequest{ID: v.Typed("id"), Show: v.Typed("do") == "show-here"}
-	_, err := kit.Call(v, api.HideRoute, q)
+	q := marketapi.HideRequest{ID: v.Typed("id"), Show: v.Typed("do") == "show-here"}
+	_, err := kit.Call(v, marketapi.HideRoute, q)
 	return "", err
 }

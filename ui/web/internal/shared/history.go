@@ -13,6 +13,9 @@ import (
 	"coop/node/service/decide"
 	"coop/node/service/market"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/decideapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -28,10 +31,10 @@ type EditedDocument struct {
 func findEditedDocument(pr *api.Presenter, r *kit.Request) (EditedDocument, error) {
 	id := api.IDRequest{ID: r.PathValue("id")}
 	if isListingPath(r) {
-		l, err := api.ListingRoute.Answer(pr, id)
+		l, err := marketapi.ListingRoute.Answer(pr, id)
 		return EditedDocument{l.ID, "/offers/" + l.ID.String(), l.Title, true, l.Mine}, err
 	}
-	d, err := api.DraftRoute.Answer(pr, id)
+	d, err := decideapi.DraftRoute.Answer(pr, id)
 	return EditedDocument{d.ID, "/drafts/" + d.ID.String(), d.Title, false, true}, err
 }
 
@@ -68,7 +71,7 @@ func ShowHistory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		d.Earlier = "?" + q.Encode()
 	}
 	if d.With == "" && r.Query("after") == "" {
-		now, err := api.TextRoute.Answer(pr, api.TextRequest{ID: r.PathValue("id")})
+		now, err := marketapi.TextRoute.Answer(pr, marketapi.TextRequest{ID: r.PathValue("id")})
 		if err != nil {
 			return kit.Page{}, err
 		}
@@ -95,7 +98,7 @@ const maxChangesShown = 3
 
 // Revisions prepares edits for a history. Each links to a comparison with the version with, or with the current
 // version if that is empty.
-func Revisions(pr *api.Presenter, doc EditedDocument, all []api.Revision, with string) (out []Revision) {
+func Revisions(pr *api.Presenter, doc EditedDocument, all []marketapi.Revision, with string) (out []Revision) {
 	for _, e := range all {
 		r := Revision{Edit: e.Edit, To: doc.Page + "/history/" + e.ID.String()}
 		if with != "" {
@@ -127,7 +130,7 @@ func (r *Revision) describe(changes []api.Change, result string) {
 
 // textAfter returns the text that an edit produced. It returns "" if no change of the edit has any context, because
 // rebuilding a version is expensive.
-func textAfter(pr *api.Presenter, doc record.ID, e api.Revision) string {
+func textAfter(pr *api.Presenter, doc record.ID, e marketapi.Revision) string {
 	if !slices.ContainsFunc(e.Changes, func(c api.Change) bool { return c.Before+c.After != "" }) {
 		return ""
 	}
@@ -154,7 +157,7 @@ type passage struct {
 	By          int    // 0 if the passage is only white space
 }
 
-func passages(written []api.Written) (all []passage, by []api.Edit) {
+func passages(written []marketapi.Written) (all []passage, by []api.Edit) {
 	numbers := map[record.ID]int{}
 	for _, w := range written {
 		says := strings.TrimRightFunc(w.Text, unicode.IsSpace)
@@ -174,8 +177,8 @@ func passages(written []api.Written) (all []passage, by []api.Edit) {
 // versionPage shows one version of a document, compared with the current version or another one.
 type versionPage struct {
 	EditedDocument
-	By        api.Signed  // the edit that produced this version
-	With      *api.Signed // the edit to compare with, or nil for the current version
+	By        computerapi.Signed  // the edit that produced this version
+	With      *computerapi.Signed // the edit to compare with, or nil for the current version
 	Text      string
 	Said      []api.Change // the other fields of a listing
 	Fields    []Excerpt    // the fields that differ in the other version
@@ -196,15 +199,15 @@ func ShowVersion(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if d.EditedDocument, err = findEditedDocument(pr, r); err != nil {
 		return out, err
 	}
-	was, err := api.TextRoute.Answer(pr, api.TextRequest{ID: id, At: edit})
+	was, err := marketapi.TextRoute.Answer(pr, marketapi.TextRequest{ID: id, At: edit})
 	if err != nil {
 		return out, err
 	}
-	by, err := api.RecordRoute.Answer(pr, api.IDRequest{ID: edit})
+	by, err := computerapi.RecordRoute.Answer(pr, api.IDRequest{ID: edit})
 	if err != nil {
 		return out, err
 	}
-	now, err := api.TextRoute.Answer(pr, api.TextRequest{ID: id, Since: edit})
+	now, err := marketapi.TextRoute.Answer(pr, marketapi.TextRequest{ID: id, Since: edit})
 	if err != nil {
 		return out, err
 	}
@@ -224,12 +227,13 @@ func ShowVersion(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	}
 	other := now
 	if with != "" {
-		by, err := api.RecordRoute.Answer(pr, api.IDRequest{ID: with})
+		by, err := computerapi.RecordRoute.Answer(pr, api.IDRequest{ID: with})
 		if err != nil {
 			return out, err
 		}
 		d.With = &by.Signed
-		if other, err = api.TextRoute.Answer(pr, api.TextRequest{ID: id, At: with, Since: edit}); err != nil {
+		other, err = marketapi.TextRoute.Answer(pr, marketapi.TextRequest{ID: id, At: with, Since: edit})
+		if err != nil {
 			return out, err
 		}
 	}
@@ -262,7 +266,7 @@ func RestoreVersion(v *kit.Request) (string, error) {
 	}
 	hasOtherEdits := false
 	err = v.ReadView(func(pr *api.Presenter) error {
-		now, err := api.DraftRoute.Answer(pr, api.IDRequest{ID: id})
+		now, err := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: id})
 		if err != nil {
 			return err
 		}

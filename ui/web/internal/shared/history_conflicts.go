@@ -7,6 +7,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/live/conflict"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -38,7 +39,8 @@ func findWordingChoices(pr *api.Presenter, doc record.ID, version []record.ID) (
 					authors = append(authors, author.ID)
 				}
 			}
-			choice.Wordings = append(choice.Wordings, wording{Number: n + 1, Text: side.Text, By: pr.People(authors)})
+			choice.Wordings = append(choice.Wordings,
+				wording{Number: n + 1, Text: side.Text, By: peopleapi.People(pr, authors)})
 		}
 		all = append(all, choice)
 	}

@@ -11,6 +11,8 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/ui/api"
+	"coop/ui/api/computerapi"
+	"coop/ui/api/marketapi"
 )
 
 // The live editor signs an edit every few seconds. A history shows a long run of them as one sitting.
@@ -66,14 +68,14 @@ func (l editLog) indexOf(id record.ID) int {
 // after which the next page starts, if there is one. See [Revisions] for with.
 func (l editLog) rows(after, with string) (all []Revision, next string, err error) {
 	for {
-		q := api.HistoryRequest{ID: l.doc.ID.String(), Newest: true}
+		q := marketapi.HistoryRequest{ID: l.doc.ID.String(), Newest: true}
 		q.Page = api.Page{After: after, Limit: versionsPerPage - len(all)}
-		page, err := api.HistoryRoute.Answer(l.pr, q)
+		page, err := marketapi.HistoryRoute.Answer(l.pr, q)
 		if err != nil {
 			return nil, "", err
 		}
 		for _, e := range page.Edits {
-			row := Revisions(l.pr, l.doc, []api.Revision{e}, with)[0]
+			row := Revisions(l.pr, l.doc, []marketapi.Revision{e}, with)[0]
 			last := l.indexOf(e.ID)
 			first := l.starts[last]
 			if first < last {
@@ -110,7 +112,7 @@ func (l editLog) describeSitting(row *Revision, first, last int, with string) er
 	}
 	row.Sitting = &Sitting{Edits: last - first + 1, Each: l.doc.Page + "/history?" + each.Encode()}
 	for _, id := range latestOfEachDevice(l.edits[first : last+1]) {
-		edit, err := api.RecordRoute.Answer(l.pr, api.IDRequest{ID: id.String()})
+		edit, err := computerapi.RecordRoute.Answer(l.pr, api.IDRequest{ID: id.String()})
 		if err != nil {
 			return err
 		}
@@ -140,7 +142,7 @@ func latestOfEachDevice(edits []history.Vertex) []record.ID {
 }
 
 // joinSittings attributes all that one device wrote in a sitting to one of its edits, and joins neighbouring parts.
-func (l editLog) joinSittings(written []api.Written) (joined []api.Written) {
+func (l editLog) joinSittings(written []marketapi.Written) (joined []marketapi.Written) {
 	type source struct {
 		row    int
 		device record.Key

@@ -7,11 +7,12 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 )
 
 // TradingPeople returns the members and guests who can pay and be paid, by name.
 func TradingPeople(pr *api.Presenter, withUser bool) (all []api.Who) {
-	people, _ := api.MembersRoute.Whole(pr, api.MembersRequest{}) // fails only for a bad filter
+	people, _ := peopleapi.MembersRoute.Whole(pr, peopleapi.MembersRequest{}) // fails only for a bad filter
 	for _, m := range people.Members {
 		if ledger.CheckPerson(pr.State.People, m.ID) == nil && (withUser || m.ID != pr.Me.ID) {
 			all = append(all, DisplayName(m))
@@ -29,7 +30,7 @@ func LikeliestCurrency(units []string) string {
 }
 
 // DisplayName returns a person's ID and display name. A name that resembles someone else's is followed by a short ID.
-func DisplayName(m api.Member) api.Who {
+func DisplayName(m peopleapi.Member) api.Who {
 	if m.Alike != nil {
 		return api.Who{ID: m.ID, Name: m.Name + " (" + m.ID.Short() + ")"}
 	}
@@ -38,7 +39,7 @@ func DisplayName(m api.Member) api.Who {
 
 // FullMembers returns the people who can vote and stand for election, sorted by name.
 func FullMembers(pr *api.Presenter) (all []api.Who, err error) {
-	people, err := api.MembersRoute.Whole(pr, api.MembersRequest{})
+	people, err := peopleapi.MembersRoute.Whole(pr, peopleapi.MembersRequest{})
 	for _, m := range people.Members {
 		if m.Standing == member.StatusMember.String() {
 			all = append(all, api.Who{ID: m.ID, Name: m.Name})

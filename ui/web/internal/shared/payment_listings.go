@@ -10,6 +10,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -31,7 +33,7 @@ type ListingActivity struct {
 type paymentListing struct {
 	Title   string       // empty if the listing is hidden, erased or not synced yet
 	Earlier *api.Payment // for an open request, the latest payment between its parties for that listing, or nil
-	Notes   []api.Message
+	Notes   []peopleapi.Message
 
 	// WithCoop is set if the rules moved money between the person whose page it is and one of the co-op's accounts. Its
 	// cause, such as a top-up, then says more than the name of that account.
@@ -82,7 +84,7 @@ func FindListingActivity(pr *api.Presenter, listing, other record.ID) (found Lis
 		if len(*list) == maxListingPayments {
 			continue
 		}
-		described, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
+		described, err := booksapi.PaymentRoute.Answer(pr, api.IDRequest{ID: p.ID.String()})
 		if err != nil {
 			return found, err
 		}
@@ -121,7 +123,7 @@ func FindPaymentListings(
 		l := paymentListing{Title: visibleTitle(pr, *p.For)}
 		if p.Asked && p.Status == "pending" {
 			if id, ok := latest()[paymentRoute{*p.For, p.From.ID, p.To.ID}]; ok {
-				earlier, err := api.PaymentRoute.Answer(pr, api.IDRequest{ID: id.String()})
+				earlier, err := booksapi.PaymentRoute.Answer(pr, api.IDRequest{ID: id.String()})
 				if err != nil {
 					return nil, err
 				}
@@ -152,7 +154,7 @@ func hasOwnCause(c *api.Cause) bool {
 
 func (all PaymentListings) addNotes(pr *api.Presenter, payment record.ID) {
 	l := all[payment]
-	if l.Notes = pr.PrivateNotes(payment); len(l.Notes) > 0 {
+	if l.Notes = peopleapi.PrivateNotes(pr, payment); len(l.Notes) > 0 {
 		all[payment] = l
 	}
 }

@@ -9,32 +9,33 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
 )
 
 // StatementPage is the printable statement of one account for a period.
 type StatementPage struct {
-	api.StatementResponse
+	booksapi.StatementResponse
 	Confirmed, Unconfirmed []api.Movement
-	Since, Until           time.Time     // the first and the last day
-	Accounts               []api.Balance // the owner's accounts in all currencies
-	Account                api.Balance   // the one that the statement is about
-	Unaccepted             Unaccepted    // the waiting payments and slips that would change its last balance
-	IsFinal                bool          // whether it is the closing statement of a former member
-	URL                    string        // this statement, to which links add a page or a file format
-	PreviousURL, NextURL   string        // the neighbouring months; NextURL is empty if that is in the future
-	Continued              bool          // whether earlier rows are on another page
-	Partial                bool          // whether any rows are on another page
+	Since, Until           time.Time          // the first and the last day
+	Accounts               []booksapi.Balance // the owner's accounts in all currencies
+	Account                booksapi.Balance   // the one that the statement is about
+	Unaccepted             Unaccepted         // the waiting payments and slips that would change its last balance
+	IsFinal                bool               // whether it is the closing statement of a former member
+	URL                    string             // this statement, to which links add a page or a file format
+	PreviousURL, NextURL   string             // the neighbouring months; NextURL is empty if that is in the future
+	Continued              bool               // whether earlier rows are on another page
+	Partial                bool               // whether any rows are on another page
 }
 
 // ApplyDefaults loads the owner's accounts and completes q. The default period is the current month. A former member's
 // statement instead covers the account's whole history, in the first currency that is not settled.
-func (d *StatementPage) ApplyDefaults(pr *api.Presenter, q *api.StatementRequest) error {
-	earliest, err := api.StatementRoute.Answer(pr, api.StatementRequest{Who: q.Who, Unit: q.Unit, Limit: 1})
+func (d *StatementPage) ApplyDefaults(pr *api.Presenter, q *booksapi.StatementRequest) error {
+	earliest, err := booksapi.StatementRoute.Answer(pr, booksapi.StatementRequest{Who: q.Who, Unit: q.Unit, Limit: 1})
 	if err != nil {
 		return err
 	}
-	accounts, err := api.AccountsRoute.Answer(pr, api.AccountRequest{Who: earliest.Who.ID.String()})
+	accounts, err := booksapi.AccountsRoute.Answer(pr, booksapi.AccountRequest{Who: earliest.Who.ID.String()})
 	if err != nil {
 		return err
 	}
@@ -44,7 +45,7 @@ func (d *StatementPage) ApplyDefaults(pr *api.Presenter, q *api.StatementRequest
 	last := first.AddDate(0, 1, -1)
 	owner, known := pr.State.People.Members.Get(earliest.Who.ID)
 	if d.IsFinal = known && owner.Gone(); d.IsFinal {
-		unsettled := slices.IndexFunc(d.Accounts, func(b api.Balance) bool { return kit.IsNonzero(b.Balance) })
+		unsettled := slices.IndexFunc(d.Accounts, func(b booksapi.Balance) bool { return kit.IsNonzero(b.Balance) })
 		if q.Unit == "" && unsettled >= 0 {
 			q.Unit = d.Accounts[unsettled].Unit
 			return d.ApplyDefaults(pr, q)
@@ -59,13 +60,13 @@ func (d *StatementPage) ApplyDefaults(pr *api.Presenter, q *api.StatementRequest
 }
 
 // WholeStatement joins all pages of a statement.
-func WholeStatement(pr *api.Presenter, q api.StatementRequest) (api.StatementResponse, error) {
+func WholeStatement(pr *api.Presenter, q booksapi.StatementRequest) (booksapi.StatementResponse, error) {
 	q.Limit, q.ByDay = api.PageMost, true
-	all, err := api.StatementRoute.Answer(pr, q)
+	all, err := booksapi.StatementRoute.Answer(pr, q)
 	for next := all.Next; err == nil && next != 0; {
 		q.After = next
-		var more api.StatementResponse
-		more, err = api.StatementRoute.Answer(pr, q)
+		var more booksapi.StatementResponse
+		more, err = booksapi.StatementRoute.Answer(pr, q)
 		all.Movements, next = append(all.Movements, more.Movements...), more.Next
 	}
 	all.Next = 0

@@ -10,6 +10,8 @@ import (
 	"coop/node/service/payments"
 	"coop/node/service/peers"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
+	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -22,7 +24,7 @@ func AcceptListed(v *kit.Request) (string, error) {
 	if _, err := v.Do(payments.Accept{Payment: id}); err != nil {
 		return "", err
 	}
-	p, err := kit.Call(v, api.PaymentRoute, api.IDRequest{ID: id})
+	p, err := kit.Call(v, booksapi.PaymentRoute, api.IDRequest{ID: id})
 	if err == nil {
 		speaker, amount := v.Server.WithLatestNouns(v.Translator), api.Amount{Amount: p.Amount, Unit: p.Unit}
 		if p.Asked {
@@ -158,7 +160,7 @@ func (paymentHelpers) Unsigned(n string) string { return strings.TrimPrefix(n, "
 
 // OwnerPays reports in which direction money normally moves for a listing: the owner of a need pays the helper, and
 // the owner of an offer is paid.
-func OwnerPays(l *api.Listing) bool { return l.Kind == "need" }
+func OwnerPays(l *marketapi.Listing) bool { return l.Kind == "need" }
 
 // MovementNote returns the note of a statement's row. The charge for an order names the goods instead, because its note
 // only repeats the order's title.

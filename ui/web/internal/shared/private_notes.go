@@ -6,13 +6,14 @@ import (
 	"coop/crdt/record"
 	"coop/node/service/messages"
 	"coop/ui/api"
+	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
 // TradeTalk holds the private messages shown on the page of a payment or a deal.
 type TradeTalk struct {
 	About   record.ID
-	Notes   []api.Message
+	Notes   []peopleapi.Message
 	With    *api.Who  // the other party, if the user can write to them
 	Readers []api.Who // who would read a message, apart from the user
 	Later   bool      // whether it would follow a member without a device
@@ -29,7 +30,7 @@ func NewTradeTalk(pr *api.Presenter, r *kit.Request, other record.ID) (t TradeTa
 	t.Private = people.Bylaws.Discreet() || r.Typed("message") != ""
 	readers, err := messages.MessageReaders(pr.View, other, []record.ID{pr.Me.ID, other})
 	if err == nil && other != pr.Own().Me.ID {
-		t.With, t.Readers = &pr.People([]record.ID{other})[0], pr.People(readers)
+		t.With, t.Readers = &peopleapi.People(pr, []record.ID{other})[0], peopleapi.People(pr, readers)
 		t.Later = len(messages.MessageRoles(pr.View, other, []record.ID{pr.Me.ID, other})) > 0
 	}
 	return t
@@ -41,7 +42,7 @@ func FindTradeTalk(pr *api.Presenter, r *kit.Request, trade record.ID) (t TradeT
 	if mine := slices.Index(parties, pr.Me.ID); mine >= 0 {
 		t = NewTradeTalk(pr, r, parties[1-mine])
 	}
-	t.About, t.Notes = trade, pr.PrivateNotes(trade)
+	t.About, t.Notes = trade, peopleapi.PrivateNotes(pr, trade)
 	return t
 }
 

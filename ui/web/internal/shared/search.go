@@ -1,6 +1,9 @@
 package shared
 
-import "coop/ui/api"
+import (
+	"coop/ui/api"
+	"coop/ui/api/marketapi"
+)
 
 // SearchOrCorrect calls search with words and, if that finds nothing, again with the closest known spelling. It
 // returns that spelling if it found something. Spellings come from listings and, if everywhere is set, also from
@@ -11,7 +14,7 @@ func SearchOrCorrect(
 	if found, err := search(words); found || err != nil || words == "" {
 		return "", err
 	}
-	corrected := pr.Nearest(words, everywhere)
+	corrected := marketapi.Nearest(pr, words, everywhere)
 	if corrected == "" {
 		return "", nil
 	}

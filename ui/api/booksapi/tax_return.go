@@ -1,0 +1,126 @@
+package booksapi
+
+import (
+	"time"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/invoice"
+	"coop/node/service/tax"
+	"coop/ui/api"
+)
+
+type (
+	// TaxReturn is a tax return that a treasurer has recorded as filed.
+	TaxReturn struct {
+		ID    record.ID `json:"id"`
+		From  string    `json:"from"`  // the first day
+		Until string    `json:"until"` // the last day
+		Basis string    `json:"basis"` // invoice or payment
+		Unit  string    `json:"unit"`
+		TaxFigures
+		Corrections []TaxCorrection `json:"corrections,omitempty"` // those that were filed with it
+		Total       string          `json:"total"`                 // due, with the corrections
+		By          api.Who         `json:"by"`                    // who recorded it
+		Time        time.Time       `json:"time"`
+
+		// Only the report for exactly its days has these.
+		Paid   string `json:"paid,omitempty"`    // to the tax office after its days, until the next return's ended
+		IsPaid bool   `json:"is_paid,omitempty"` // whether that covers its total
+		Change string `json:"change,omitempty"`  // by how much its tax has changed since
+	}
+
+	// TaxFigures are the amounts of a tax return, or a change to them.
+	TaxFigures struct {
+		Sales     []TaxedAmount `json:"sales"`
+		Purchases []TaxedAmount `json:"purchases"`
+		// the tax on sales less that on purchases, unless a treasurer stated that another amount was filed
+		Due string `json:"due"`
+	}
+
+	// TaxCorrection says how the figures of a filed return have changed.
+	TaxCorrection struct {
+		Return record.ID `json:"return"`
+		From   string    `json:"from,omitempty"` // that return's first day; absent if it was withdrawn
+		Until  string    `json:"until,omitempty"`
+		TaxFigures
+	}
+)
+
+func taxBasis(days invoice.ReturnDays) string {
+	if days.ByPayment {
+		return "payment"
+	}
+	return "invoice"
+}
+
+func taxFigures(pr *api.Presenter, f invoice.Figures, unit string) TaxFigures {
+	return TaxFigures{
+		TaxedAmounts(pr, f.Sales, unit), TaxedAmounts(pr, f.Purchases, unit), pr.FormatAmount(f.Due, unit),
+	}
+}
+
+func taxCorrections(pr *api.Presenter, corrections []invoice.Correction, unit string) (all []TaxCorrection) {
+	for _, c := range corrections {
+		out := TaxCorrection{Return: c.Return, TaxFigures: taxFigures(pr, c.Figures, unit)}
+		if r, ok := pr.State.Invoices.Returns.Get(c.Return); ok {
+			out.From, out.Until = r.Filed.Days.First.String(), r.Filed.Days.Last.String()
+		}
+		all = append(all, out)
+	}
+	return all
+}
+
+func taxReturn(pr *api.Presenter, r invoice.Return) TaxReturn {
+	days := r.Filed.Days
+	return TaxReturn{
+		ID: r.ID, From: days.First.String(), Until: days.Last.String(), Basis: taxBasis(days), Unit: days.Unit,
+		TaxFigures:  taxFigures(pr, r.Filed.Figures, days.Unit),
+		Corrections: taxCorrections(pr, r.Filed.Corrections, days.Unit),
+		Total:       pr.FormatAmount(r.Filed.Total(), days.Unit), By: pr.Who(r.By), Time: time.UnixMilli(r.Time).UTC(),
+	}
+}
+
+// addReturns adds what the recorded returns mean for a report of some days, whose own figures are now.
+func (out *TaxReportResponse) addReturns(
+	pr *api.Presenter, books tax.TaxBooks, days invoice.ReturnDays, now invoice.Figures,
+) {
+	for _, r := range books.Returns {
+		if !r.Filed.Days.Overlaps(days) {
+			continue
+		}
+		filed := taxReturn(pr, r)
+		if r.Filed.Days == days {
+			paid, total := books.PaidAfter(r), r.Filed.Total()
+			filed.Paid = pr.FormatAmount(paid, days.Unit)
+			filed.IsPaid = (0 < total && total <= paid) || (paid <= total && total < 0)
+		}
+		if r.Filed.Days == days && now.Due != r.Filed.Figures.Due {
+			change := reason.Amount{N: now.Due - r.Filed.Figures.Due, Unit: days.Unit}
+			filed.Change = pr.FormatAmount(change.N, days.Unit)
+			out.Warnings = append(out.Warnings, pr.Localize(reason.New("tax/changed-since", change)))
+		}
+		out.Filed = append(out.Filed, filed)
+	}
+	out.Warnings = api.AppendEach(out.Warnings, books.Breaks(days), pr.Localize)
+	next := invoice.ReturnBody{Figures: now, Corrections: books.Corrections(days)}
+	out.Corrections = taxCorrections(pr, next.Corrections, days.Unit)
+	out.Total = pr.FormatAmount(next.Total(), days.Unit)
+	if _, follows := books.Covering(days.First - 1); len(next.Corrections) > 0 && !follows {
+		out.Warnings = append(out.Warnings, pr.Localize(reason.New("tax/unrecorded", (days.First-1).String())))
+	}
+}
+
+func taxReturnRows(pr *api.Presenter, p *api.RowPage) error {
+	rank := func(r invoice.Return) int64 { return int64(r.Filed.Days.First) }
+	return api.AddRows(p, pr.State.Invoices.Returns, rank, func(r invoice.Return) TaxReturn { return taxReturn(pr, r) })
+}
+
+func (r TaxReturn) Cells() []api.Cell {
+	return []api.Cell{
+		api.ColumnSpec{Name: "from", Title: "First day"}.With(r.From),
+		api.ColumnSpec{Name: "until", Title: "Last day"}.With(r.Until),
+		api.AmountColumn.With(r.Total), api.UnitColumn.With(r.Unit), api.ForPrograms("basis", r.Basis),
+		api.IDColumn.With(r.ID),
+	}
+}

@@ -1,0 +1,40 @@
+package computerapi
+
+import (
+	"context"
+	"time"
+
+	"coop/crdt/record"
+	"coop/node/backup"
+	"coop/ui/api"
+)
+
+type (
+	// BackupRequest writes a backup of the data directory.
+	BackupRequest struct {
+		File string `json:"file"` // the absolute path of a new file
+	}
+	// BackupResponse describes a backup.
+	BackupResponse struct {
+		ID       record.ID `json:"id"`     // the co-op's ID
+		Name     string    `json:"name"`   // the co-op's name
+		Person   string    `json:"person"` // the name of its owner
+		Computer string    `json:"computer"`
+		Time     time.Time `json:"time"` // when it was made
+		Records  int       `json:"records"`
+		Photos   int       `json:"photos"`
+	}
+)
+
+// BackupOf converts the summary of a backup for a response.
+func BackupOf(h backup.Held) BackupResponse {
+	return BackupResponse{
+		ID: h.Coop, Name: h.CoopName, Person: h.Person, Computer: h.Computer, Time: time.UnixMilli(h.Time).UTC(),
+		Records: int(h.Records), Photos: h.Photos,
+	}
+}
+
+func writeBackup(ctx context.Context, s *api.Server, q BackupRequest) (BackupResponse, error) {
+	made, err := s.Node.Backups.File(ctx, q.File)
+	return BackupOf(made), err
+}

@@ -1,0 +1,273 @@
+package decideapi
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
+	"coop/node/service"
+	"coop/node/service/decide"
+	"coop/node/view"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// minutesCopy is the text of a meeting's minutes in one state of the co-op.
+type minutesCopy struct {
+	head       []MinutesPart // everything before the polls
+	polls      []committedPoll
+	signatures MinutesPart
+}
+
+// committedPoll is one poll in a [minutesCopy].
+type committedPoll struct {
+	id   record.ID
+	part MinutesPart
+	// hashes of its votes and of its status, which do not depend on names or on the language
+	votes, status record.ID
+
+	item *AgendaItem // nil unless it is [AgendaItem.Declared]
+}
+
+func (c minutesCopy) poll(id record.ID) (committedPoll, bool) {
+	i := slices.IndexFunc(c.polls, func(p committedPoll) bool { return p.id == id })
+	if i < 0 {
+		return committedPoll{}, false
+	}
+	return c.polls[i], true
+}
+
+func describeCommittedPoll(pr *api.Presenter, id record.ID) committedPoll {
+	s := pr.State.Proposals
+	p, _ := s.Proposals.Get(id)
+	poll, r := s.PollOf(id), currentCount(pr, p)
+	hash := func(facts ...any) record.ID { return record.DomainDerived.Hash(record.Marshal(facts)) }
+	shown, out := FullProposal(pr, p), committedPoll{id: id, votes: hash(r.First.Votes, r.First.Totals, poll.Revision)}
+	if poll.Declared.Applies {
+		out.part, out.status, out.item = minutesDeclaredItem(pr, p, shown), hash(standingOf(shown)...), shown.Item
+	} else {
+		out.part, out.status = minutesPoll(pr, shown), hash(p.Status, poll.End, poll.Procedure.InRoom)
+	}
+	return out
+}
+
+// finalSince says which provisional results of signed minutes have become final, which gets them no addendum. It
+// returns nil if none has.
+func finalSince(pr *api.Presenter, signed minutesCopy, m Meeting) *reason.Reason {
+	s := pr.State.Committed.Proposals
+	undecided := func(p Proposal) bool { return !s.Proposals.Has(p.ID) || s.Undecided.Has(p.ID) }
+	var titles []string
+	voided := false
+	for _, p := range m.Polls {
+		was, _ := signed.poll(p.ID)
+		if was.item == nil || was.item.Stage == "ended" || was.item.Stage == "lapsed" || undecided(p) {
+			continue
+		}
+		poll := s.PollOf(p.ID)
+		now, _ := s.Proposals.Get(p.ID)
+		item, _ := s.Items.Get(p.ID)
+		carried := proposal.SignedBody[proposal.CountBody](item.Count.Body).Result.Carried
+		overturned := poll.Declared.Room.Early && poll.Type.Motion() && carried != (now.Status == proposal.StatusPassed)
+		if overturned || poll.LeftUndecided() || (was.item.InRoom && !poll.Procedure.InRoom) {
+			voided = true // its addendum says what happened
+		} else {
+			titles = append(titles, p.DisplayTitle)
+		}
+	}
+	switch {
+	case titles == nil || !m.Committed:
+		return nil
+	case voided || slices.ContainsFunc(m.Polls, undecided):
+		return reason.New("room/some-final", strings.Join(titles, "; "))
+	}
+	return reason.New("room/all-final")
+}
+
+// dateStatus rewords the status of a provisional result, so that signed minutes are still true once it is final.
+func (p *committedPoll) dateStatus(then *api.Presenter) {
+	if p.item == nil || (p.item.Stage != "counted" && p.item.Stage != "closing") {
+		return
+	}
+	label := reason.New("meeting/label-status")
+	p.part.Facts = slices.DeleteFunc(p.part.Facts, func(f MinutesFact) bool { return f.Label == then.Label(label) })
+	if p.item.Stage == "counted" {
+		row, _ := then.State.Proposals.Proposals.Get(p.id)
+		_, closing, _ := decide.ItemTimes(then.View, row)
+		addMinutesFact(then, &p.part, label, then.Label(reason.New("room/was-provisional", dateAndTime(then, closing))))
+	}
+}
+
+// signedCopies caches the signed part of minutes, which takes a replay to work out and never changes.
+var signedCopies = struct {
+	sync.Mutex
+	all map[signedKey]minutesCopy
+}{all: map[signedKey]minutesCopy{}}
+
+const maxSignedCopies = 512
+
+type signedKey struct {
+	signatures [2]record.ID
+	language   *words.Language
+	zone       *time.Location
+}
+
+func signedKeyOf(pr *api.Presenter, m meeting.Meeting) signedKey {
+	key := signedKey{language: pr.Language, zone: time.Local}
+	for i, s := range m.Signatures[len(m.Signatures)-2:] {
+		key.signatures[i] = s.Record
+	}
+	slices.SortFunc(key.signatures[:], func(a, b record.ID) int {
+		h := pr.Coop.History()
+		return cmp.Or(cmp.Compare(h.At(refOf(pr, a)).Depth, h.At(refOf(pr, b)).Depth), a.Compare(b))
+	})
+	return key
+}
+
+func refOf(pr *api.Presenter, id record.ID) history.Ref {
+	ref, _ := pr.Coop.History().Find(id)
+	return ref
+}
+
+// signedMinutes returns the final minutes of m as its signers saw them. The replay also yields those of the earlier
+// meetings on its way, so that an export of all minutes needs only one.
+func signedMinutes(pr *api.Presenter, m meeting.Meeting) (signed minutesCopy, err error) {
+	signedCopies.Lock()
+	defer signedCopies.Unlock()
+	if signed, ok := signedCopies.all[signedKeyOf(pr, m)]; ok {
+		return signed, nil
+	}
+	chain := []meeting.Meeting{m}
+	for earlier := range pr.State.Meetings.Newest() {
+		next := refOf(pr, signedKeyOf(pr, chain[len(chain)-1]).signatures[0])
+		follows := func(s meeting.Signature) bool {
+			ref := refOf(pr, s.Record)
+			return ref == next || !pr.Coop.History().InPast(ref, next)
+		}
+		if earlier.Final && !slices.ContainsFunc(earlier.Signatures, follows) && len(chain) < maxSignedCopies/2 {
+			chain = append(chain, earlier)
+		}
+	}
+	if len(signedCopies.all)+len(chain) > maxSignedCopies {
+		clear(signedCopies.all)
+	}
+	var past coop.Past
+	for _, m := range slices.Backward(chain) {
+		key := signedKeyOf(pr, m)
+		if _, ok := signedCopies.all[key]; ok {
+			continue
+		}
+		if signed, err = recallMinutes(pr, &past, m.ID, key.signatures); err != nil {
+			return signed, err
+		}
+		signedCopies.all[key] = signed
+	}
+	return signed, nil
+}
+
+// recallMinutes reads only the two signatures and their ancestors. If a poll had other votes at the second signature,
+// it appears as it was at the first.
+func recallMinutes(pr *api.Presenter, past *coop.Past, id record.ID, signatures [2]record.ID) (minutesCopy, error) {
+	first, err := minutesAt(pr, past, id, signatures[0])
+	if err != nil {
+		return first, err
+	}
+	signed, err := minutesAt(pr, past, id, signatures[:]...)
+	for i, p := range first.polls {
+		if later, ok := signed.poll(p.id); ok && later.votes == p.votes {
+			first.polls[i] = later
+		}
+	}
+	signed.polls = first.polls
+	return signed, err
+}
+
+// minutesAt returns the minutes of a meeting from some signatures and their ancestors, at the time of the last.
+func minutesAt(pr *api.Presenter, past *coop.Past, id record.ID, signatures ...record.ID) (minutesCopy, error) {
+	if err := past.Recall(pr.Coop, signatures...); err != nil {
+		return minutesCopy{}, err
+	}
+	v := &view.View{
+		Subjects: service.Subjects, Coop: past.Coop, State: past.State(), Load: past.Record,
+		Now: time.UnixMilli(pr.RecordTime(signatures[len(signatures)-1])),
+	}
+	v.HasPhoto = func(record.ID) bool { return false }
+	then := api.NewPresenter(v, words.Speaker{Language: pr.Language})
+	m, err := MeetingOutline(then, api.IDRequest{ID: id.String()})
+	if err != nil {
+		return minutesCopy{}, err
+	}
+	c := currentMinutes(then, m)
+	pending := then.Label(reason.New("meeting/poll-pending")) // says nothing about what was signed
+	for i := range c.polls {
+		c.polls[i].dateStatus(then)
+		facts := &c.polls[i].part.Facts
+		*facts = slices.DeleteFunc(*facts, func(f MinutesFact) bool { return f.Value == pending })
+	}
+	return c, nil
+}
+
+// minutesAddenda returns, oldest first, the results that differ from the signed ones, and the officers' corrections.
+func minutesAddenda(pr *api.Presenter, m Meeting, signed minutesCopy) (all []MinutesPart) {
+	type addendum struct {
+		time time.Time
+		part MinutesPart
+	}
+	var dated []addendum
+	for _, shown := range m.Polls {
+		was, _ := signed.poll(shown.ID)
+		now := describeCommittedPoll(pr, shown.ID)
+		if now.votes == was.votes && now.status == was.status {
+			continue
+		} else if now.votes == was.votes {
+			now.part.Tables = nil
+		}
+		if was.id == now.id && (now.item == nil || was.part.Text == now.part.Text) {
+			now.part.Text = ""
+		}
+		if now.item != nil {
+			cause := MinutesFact{pr.Label(reason.New("room/label-cause")), pr.Label(causeOfAddendum(was, now))}
+			known := func(f MinutesFact) bool { return slices.Contains(was.part.Facts, f) }
+			now.part.Facts = append([]MinutesFact{cause}, slices.DeleteFunc(now.part.Facts, known)...)
+		}
+		now.part.Heading = shown.Title
+		if now.item != nil && now.item.Amends != nil {
+			now.part.Heading = shown.DisplayTitle
+		}
+		dated = append(dated, addendum{lastChangeOf(pr, shown.ID), now.part})
+	}
+	for _, a := range m.Addenda {
+		part := MinutesPart{Heading: pr.Label(reason.New("meeting/correction")), Text: a.Text}
+		addMinutesFact(pr, &part, reason.New("meeting/label-signed"), api.JoinNames(a.Signers)+", "+a.Record.Short())
+		dated = append(dated, addendum{a.Time, part})
+	}
+	slices.SortStableFunc(dated, func(a, b addendum) int { return a.time.Compare(b.time) })
+	for _, a := range dated {
+		a.part.Heading = pr.Label(reason.New("meeting/addendum", dateAndTime(pr, a.time))) + ": " + a.part.Heading
+		all = append(all, a.part)
+	}
+	return all
+}
+
+// lastChangeOf returns when a poll was decided, or else last voted on or reopened, by the authors' clocks.
+func lastChangeOf(pr *api.Presenter, id record.ID) time.Time {
+	s := pr.State.Proposals
+	p, _ := s.Proposals.Get(id)
+	if p.Status != proposal.StatusOpen {
+		return time.UnixMilli(pr.RecordTime(p.Decided))
+	}
+	poll := s.PollOf(id)
+	latest := max(pr.RecordTime(poll.Began), pr.RecordTime(cmp.Or(poll.Closed, poll.Wait.Since, poll.Began)))
+	for _, voter := range p.Voters {
+		vote, _ := s.Voted(id, voter)
+		latest = max(latest, vote.Time)
+	}
+	return time.UnixMilli(latest)
+}

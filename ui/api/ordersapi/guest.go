@@ -1,0 +1,7 @@
+package ordersapi
+
+import "coop/ui/api"
+
+func screenShelfBooking(pr *api.Presenter, a *ShelfBooking) bool {
+	return pr.Sees(a.By.ID)
+}

@@ -1,0 +1,115 @@
+package peopleapi
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"coop/crdt/record"
+	"coop/crdt/rules/member"
+	"coop/node/service/people"
+	"coop/node/view"
+	"coop/ui/api"
+)
+
+type (
+	// Newcomer is a pending join or recovery request.
+	Newcomer struct {
+		ID     record.Key `json:"id"` // the key of the requesting computer
+		Name   string     `json:"name"`
+		Device string     `json:"device"`
+		Of     *api.Who   `json:"of,omitempty"` // for a recovery, the member who is said to have lost their keys
+		Seen   time.Time  `json:"seen"`
+		// the verification code, to compare by voice with the other computer's
+		Words  string           `json:"words"`
+		Asks   *api.Localized   `json:"asks"`             // a description of the request, and how to answer it
+		Doubts []*api.Localized `json:"doubts,omitempty"` // whom they could be mistaken for, or who they used to be
+		By     *api.Who         `json:"by,omitempty"`     // the member who verified the code and forwarded the request
+		// how the user can make them a member on approval: alone, endorse or vote; absent if that is not the next step
+		Membership string `json:"membership,omitempty"`
+	}
+
+	// NewcomersResponse lists the pending join and recovery requests.
+	NewcomersResponse struct {
+		Newcomers []Newcomer `json:"newcomers"`         // requests made at this node
+		Hidden    int        `json:"hidden,omitempty"`  // number of recovery requests that are left out
+		Carried   []Newcomer `json:"carried,omitempty"` // requests that other members forwarded
+	}
+
+	// RefuseRequest refuses a join request on this computer.
+	RefuseRequest struct {
+		Who string `json:"who"` // the request's verification code, the name in it, or a prefix of its ID
+	}
+
+	// RefuseResponse identifies the join request that was refused.
+	RefuseResponse struct {
+		ID   record.Key `json:"id"`
+		Name string     `json:"name"`
+	}
+)
+
+func listNewcomers(pr *api.Presenter, _ api.Nothing) (NewcomersResponse, error) {
+	requests, hidden := view.WithoutFlood(pr.PendingJoins())
+	out := NewcomersResponse{
+		Newcomers: api.ConvertAll(requests, func(c view.PendingJoin) Newcomer { return JoinRequest(pr, c) }),
+		Hidden:    hidden,
+	}
+	out.Carried = forwardedRequests(pr)
+	return out, nil
+}
+
+// forwardedRequests returns the join requests that other members forwarded. See [people.Forwarded].
+func forwardedRequests(pr *api.Presenter) []Newcomer {
+	return api.AppendEach(nil, people.Forwarded(pr.View), func(w member.Carried) Newcomer {
+		return ForwardedRequest(pr, w)
+	})
+}
+
+func ForwardedRequest(pr *api.Presenter, w member.Carried) Newcomer {
+	by, request := pr.Who(w.By), view.PendingJoin{Request: w.Request}
+	out := Newcomer{
+		ID: w.Request.Device, Name: w.Request.Name, Device: w.Request.DeviceName,
+		Seen: time.UnixMilli(pr.RecordTime(w.Record)).UTC(),
+		Asks: pr.Localize(people.Wants(pr.View, request)), By: &by, Membership: membershipStep(pr, w.Request),
+	}
+	out.Doubts = api.AppendEach(out.Doubts, view.Doubts(pr.State, w.Request), pr.Localize)
+	return out
+}
+
+func JoinRequest(pr *api.Presenter, c view.PendingJoin) Newcomer {
+	out := Newcomer{
+		ID: c.Request.Device, Name: c.Request.Name, Device: c.Request.DeviceName, Seen: c.Seen.UTC(), Words: c.Words(),
+		Asks: pr.Localize(people.Wants(pr.View, c)),
+	}
+	if c.Recovers() {
+		of := pr.Who(c.Request.Recovers)
+		out.Of = &of
+		return out
+	}
+	out.Doubts = api.AppendEach(out.Doubts, view.Doubts(pr.State, c.Request), pr.Localize)
+	out.Membership = membershipStep(pr, c.Request)
+	return out
+}
+
+// membershipStep returns [Newcomer.Membership] for a join request.
+func membershipStep(pr *api.Presenter, request member.JoinRequest) string {
+	people := pr.State.People
+	invitation, _ := people.Invites.Get(request.Invite)
+	_, claimsAccount := people.NamedWithoutDevice(request.Name)
+	switch {
+	case !pr.Me.Holds(member.Sponsor) || !slices.Contains(people.Voters(), pr.Me.ID),
+		people.ForHousehold(invitation) || claimsAccount || request.DeviceName == view.HostDeviceName,
+		people.MustAgree(request.Member()) || people.Bylaws.Text(member.JoinQuestions) != "":
+		return ""
+	case len(people.Voters()) == 1 || people.Bylaws.Number(member.EndorsementsNeeded) == 1:
+		return "alone"
+	case pr.AdmitsByEndorsement():
+		return "endorse"
+	}
+	return "vote"
+}
+
+func refuse(ctx context.Context, s *api.Server, q RefuseRequest) (RefuseResponse, error) {
+	request, err := s.Node.Refuse(ctx, q.Who)
+	return RefuseResponse{ID: request.Device, Name: request.Name}, err
+}
