@@ -33,20 +33,20 @@ func (n *Node) FileSyncer() filesync.Syncer {
 // prove less than those that the user brings: a restored disk has an equally old copy of the folder. So they do not end
 // the search for a peer after a reboot, nor a teller's wait for votes.
 func (n *Node) UnattendedFileSyncer() filesync.Syncer {
-	c := n.FileSyncer()
-	c.Unattended = true
-	c.Resume = nil
-	c.LockedOut = nil
-	c.FileRead = nil
-	c.Exporting = n.noteExport
-	c.Arrived = func() {
+	s := n.FileSyncer()
+	s.Unattended = true
+	s.Resume = nil
+	s.LockedOut = nil
+	s.FileRead = nil
+	s.Exporting = n.noteExport
+	s.Arrived = func() {
 		n.noteSync(false)
 		n.noteContact()
 		n.clock.FileRead()
 	}
-	c.Finish = func() {
+	s.Finish = func() {
 		n.clock.Check()
 		n.replica.Finish(n.cfg.Now(), false)
 	}
-	return c
+	return s
 }

@@ -130,7 +130,7 @@ type Node struct {
 
 	Backups *backup.Maker // writes backups; safe for concurrent use
 	KeyLock *keys.Lock    // locks signing behind the passphrase; safe for concurrent use
-	Past    archive.Shelf // imported histories of other co-ops; safe for concurrent use
+	Archive archive.Shelf // imported histories of other co-ops; safe for concurrent use
 
 	Reminders *Reminders
 
@@ -215,7 +215,7 @@ func loadNode(cfg Config) (*Node, error) {
 		cfg: cfg, queue: newQueue(), joins: map[record.Key]view.PendingJoin{},
 		KeyLock: keys.NewLock(cfg.DataDir, cfg.Now),
 		events:  eventLog{log: cfg.Log, now: cfg.Now}, followers: followers{},
-		Past: archive.Shelf(cfg.DataDir.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
+		Archive: archive.Shelf(cfg.DataDir.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
 	}
 	n.commits.ahead.Store = cfg.Store
 	n.writingHost.n = n

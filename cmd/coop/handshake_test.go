@@ -143,11 +143,11 @@ func (l *testLAN) wantRefused(home string, status int, why string, args ...strin
 func (l *testLAN) wantNoCoopData(home string, secrets ...string) {
 	l.t.Helper()
 	dir := filepath.Join(l.dir, home)
-	h, err := keys.Open(dir)
+	d, err := keys.Open(dir)
 	if err != nil {
 		l.t.Fatal(err)
 	}
-	s, err := store.Open(h.StoreDir())
+	s, err := store.Open(d.StoreDir())
 	if err != nil {
 		l.t.Fatal(err)
 	}
@@ -155,7 +155,7 @@ func (l *testLAN) wantNoCoopData(home string, secrets ...string) {
 		l.t.Errorf("%s holds %d records", home, held)
 	}
 	s.Close()
-	h.Close()
+	d.Close()
 	err = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || !d.Type().IsRegular() {
 			return err

@@ -162,21 +162,21 @@ func TestEquivocatingSoleTellerRevertsBatch(t *testing.T) {
 	}
 	ref, _, _ := f.h.Admit(records[second])
 	f.order = append(f.order, second)
-	f.m.Add(ref)
-	if _, ok := f.m.Next(); ok {
+	f.l.Add(ref)
+	if _, ok := f.l.Next(); ok {
 		t.Error("got a batch before asking what was taken back")
 	}
-	to, ok := f.m.TakenBack()
+	to, ok := f.l.TakenBack()
 	if to != 1 || !ok {
 		t.Fatalf("taken back: got %d %v, want 1 true", to, ok)
 	}
-	if _, ok := f.m.TakenBack(); ok {
+	if _, ok := f.l.TakenBack(); ok {
 		t.Error("taken back twice")
 	}
-	if f.m.Batches() != 1 || f.m.Last() != 1 || f.m.Committed(2) {
-		t.Errorf("got %d batches, last %d, record 2 minuted %v", f.m.Batches(), f.m.Last(), f.m.Committed(2))
+	if f.l.Batches() != 1 || f.l.Last() != 1 || f.l.Committed(2) {
+		t.Errorf("got %d batches, last %d, record 2 minuted %v", f.l.Batches(), f.l.Last(), f.l.Committed(2))
 	}
-	b, ok := f.m.Next()
+	b, ok := f.l.Next()
 	if !ok || b.Leader != ref {
 		t.Errorf("got batch %v %v, want leader %d", b, ok, ref)
 	}
@@ -207,7 +207,7 @@ func TestStoredAnchorIsPermanent(t *testing.T) {
 		if stored {
 			f.add(records[next], next)
 		}
-		if got := len(f.m.Anchors()); got != map[bool]int{true: 1}[stored] {
+		if got := len(f.l.Anchors()); got != map[bool]int{true: 1}[stored] {
 			t.Errorf("stored %v: got %d anchors", stored, got)
 		}
 		f.add(records[second], second)
@@ -228,7 +228,7 @@ func TestKnownAnchorOverridesFinality(t *testing.T) {
 	records := s.w.sign(t)
 	known := []record.ID{records[s.index["a2"]].ID, {9}}
 	f := newTellerMachine(t, s.w.tellers, known...)
-	if got := f.m.Anchors(); !slices.Equal(got, known) {
+	if got := f.l.Anchors(); !slices.Equal(got, known) {
 		t.Errorf("got anchors %v, want %v", got, known)
 	}
 	f = newTellerMachine(t, s.w.tellers, known[0])
@@ -276,7 +276,7 @@ func TestPauseGrows(t *testing.T) {
 		for i, r := range w.sign(t) {
 			f.add(r, i)
 		}
-		turn, ok := f.m.Due(key((wave + 1) % 4))
+		turn, ok := f.l.Due(key((wave + 1) % 4))
 		if !ok || turn.Wave != wave {
 			t.Fatalf("wave %d: got turn %v %v", wave, turn, ok)
 		}
@@ -318,18 +318,18 @@ func TestStatusMatchesExampleGraphs(t *testing.T) {
 	for i, r := range s.w.sign(t)[:3] {
 		f.add(r, i)
 	}
-	got := f.m.Status(1)
+	got := f.l.Status(1)
 	want := consensus.Progress{Needs: 2, Of: 3, SeenBy: keysOf([]int{0})}
 	if fmt.Sprint(got) != fmt.Sprint(want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
-	if f.m.Committed(1) || !f.m.Committed(0) || f.m.Last() != 0 || f.m.Batches() != 0 {
+	if f.l.Committed(1) || !f.l.Committed(0) || f.l.Last() != 0 || f.l.Batches() != 0 {
 		t.Errorf("before the first batch only the founding record is minuted")
 	}
-	if _, ok := f.m.Due(key(3)); ok {
+	if _, ok := f.l.Due(key(3)); ok {
 		t.Error("a device that is no teller is due")
 	}
-	if !slices.Equal(f.m.Epochs()[0].Tellers, keysOf(s.w.tellers)) || f.m.Epochs()[0].Anchor != f.h.ID(0) {
+	if !slices.Equal(f.l.Epochs()[0].Tellers, keysOf(s.w.tellers)) || f.l.Epochs()[0].Anchor != f.h.ID(0) {
 		t.Error("epoch 0 is not that of the founders")
 	}
 }

@@ -11,8 +11,8 @@ type Verdict struct {
 }
 
 // Verdicts returns the verdict on each block of each epoch.
-func (m *Log) Verdicts() (all []map[history.Ref]Verdict) {
-	for _, e := range m.epochs {
+func (l *Log) Verdicts() (all []map[history.Ref]Verdict) {
+	for _, e := range l.epochs {
 		verdicts := map[history.Ref]Verdict{}
 		for ref := range history.Ref(e.h.Len()) {
 			if b := e.block(ref); b != nil {

@@ -104,12 +104,12 @@ func (c *computer) take(r *record.Record) {
 	ref := history.Ref(c.h.Len() - 1)
 	c.records = append(c.records, r)
 	c.order = append(c.order, int(ref))
-	c.m.Add(ref)
+	c.l.Add(ref)
 	c.settle()
 	if r.Kind != "ack" {
 		c.open = append(c.open, ref)
 	}
-	c.open = slices.DeleteFunc(c.open, c.m.Committed)
+	c.open = slices.DeleteFunc(c.open, c.l.Committed)
 	early := c.early
 	c.early = nil
 	for _, e := range early {
@@ -160,7 +160,7 @@ func (n *network) send(c *computer, kind string) record.ID {
 
 // due reports whether a computer should write now, or else when to check again.
 func (n *network) due(c *computer) (now bool, wait time.Duration) {
-	turn, ok := c.m.Due(key(c.device))
+	turn, ok := c.l.Due(key(c.device))
 	if !ok || len(c.open) == 0 || !c.on {
 		return false, -1
 	}
@@ -187,7 +187,7 @@ func (n *network) consider(c *computer) {
 func (n *network) committedByAll(id record.ID) bool {
 	return !slices.ContainsFunc(n.computers, func(c *computer) bool {
 		ref, ok := c.h.Find(id)
-		return c.on && !(ok && c.m.Committed(ref))
+		return c.on && !(ok && c.l.Committed(ref))
 	})
 }
 
@@ -345,9 +345,9 @@ func BenchmarkAdd(b *testing.B) {
 				tips[d], seqs[d] = c.tip, c.seq
 			}
 			for b.Loop() {
-				m := consensus.New(f.h, keysOf(list))
-				m.Add(history.Ref(f.h.Len() - 1))
-				for _, ok := m.Next(); ok; _, ok = m.Next() {
+				l := consensus.New(f.h, keysOf(list))
+				l.Add(history.Ref(f.h.Len() - 1))
+				for _, ok := l.Next(); ok; _, ok = l.Next() {
 				}
 			}
 			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/float64(blocks), "ns/block")

@@ -24,11 +24,11 @@ type Progress struct {
 }
 
 // Status returns the progress of an uncommitted record.
-func (m *Log) Status(ref history.Ref) Progress {
-	e := m.top()
+func (l *Log) Status(ref history.Ref) Progress {
+	e := l.top()
 	var seen [MaxTellers]bool
 	for _, br := range e.branches {
-		if m.h.InPast(ref, br.blocks.At(br.blocks.Len()-1).ref) {
+		if l.h.InPast(ref, br.blocks.At(br.blocks.Len()-1).ref) {
 			seen[br.seat] = true
 		}
 	}
@@ -51,13 +51,13 @@ type Turn struct {
 // acknowledgement (docs/protocol/log.md 9.6). It returns false if the device is not a
 // teller, or if the acknowledgement would not reach a higher round than its last
 // block.
-func (m *Log) Due(device record.Key) (Turn, bool) {
-	e := m.top()
+func (l *Log) Due(device record.Key) (Turn, bool) {
+	e := l.top()
 	next := e.nextRound(e.top)
 	for seat, teller := range e.tellers {
 		if teller == device && next > int(e.top[seat]) {
 			wave := e.wave(next)
-			return Turn{len(m.base) + len(m.epochs) - 1, wave, e.pause(wave, seat)}, true
+			return Turn{len(l.base) + len(l.epochs) - 1, wave, e.pause(wave, seat)}, true
 		}
 	}
 	return Turn{}, false
@@ -85,20 +85,20 @@ func (e *epoch) failedBefore(wave int) int {
 
 // FailedWaves returns how many waves in a row have ended without a final leader, and the current
 // tellers. The caller must not modify the slice.
-func (m *Log) FailedWaves() (n int, tellers []record.Key) {
-	e := m.top()
+func (l *Log) FailedWaves() (n int, tellers []record.Key) {
+	e := l.top()
 	return e.failedBefore(e.wave(e.nextRound(e.top))), e.tellers
 }
 
 // OwesVote reports whether a teller's next block would be its first to see, or to ratify, a leader
 // block of an undecided wave. That can help to commit even if it does not raise the teller's round.
-func (m *Log) OwesVote(device record.Key) bool {
-	e := m.top()
-	tips := m.h.TipsOf(device)
+func (l *Log) OwesVote(device record.Key) bool {
+	e := l.top()
+	tips := l.h.TipsOf(device)
 	if len(tips) != 1 || e.block(tips[0]) == nil {
 		return false
 	}
-	unseen := func(l *leader) bool { return !m.h.InPast(l.ref, tips[0]) }
+	unseen := func(other *leader) bool { return !l.h.InPast(other.ref, tips[0]) }
 	unratified := func(l *leader) bool { return !e.ratifies(tips[0], l) }
 	for wave := e.numWaves() - e.failedBefore(e.numWaves()); wave < e.numWaves(); wave++ {
 		w := e.leadersIn(wave)
@@ -112,16 +112,16 @@ func (m *Log) OwesVote(device record.Key) bool {
 // InBatch returns the number of the batch that contains a record, counted like
 // [Log.Batches] and equal on every node. It returns 0 if the record is
 // uncommitted or precedes the start of this log.
-func (m *Log) InBatch(ref history.Ref) int {
-	if m.h.InPast(ref, m.epochs[0].from) {
+func (l *Log) InBatch(ref history.Ref) int {
+	if l.h.InPast(ref, l.epochs[0].from) {
 		return 0
 	}
 	in := 0
-	before := m.batches
-	for k := len(m.epochs) - 1; k >= 0; k-- {
-		leaders := m.epochs[k].handed
+	before := l.batches
+	for k := len(l.epochs) - 1; k >= 0; k-- {
+		leaders := l.epochs[k].handed
 		before -= len(leaders)
-		if i := m.firstWith(ref, leaders); i < len(leaders) {
+		if i := l.firstWith(ref, leaders); i < len(leaders) {
 			in = before + i + 1
 		}
 	}
@@ -130,6 +130,6 @@ func (m *Log) InBatch(ref history.Ref) int {
 
 // firstWith returns the index of the first leader that descends from ref, or
 // len(leaders) if none does.
-func (m *Log) firstWith(ref history.Ref, leaders []history.Ref) int {
-	return sort.Search(len(leaders), func(i int) bool { return m.h.InPast(ref, leaders[i]) })
+func (l *Log) firstWith(ref history.Ref, leaders []history.Ref) int {
+	return sort.Search(len(leaders), func(i int) bool { return l.h.InPast(ref, leaders[i]) })
 }

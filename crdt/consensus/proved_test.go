@@ -58,7 +58,7 @@ func TestAgreesWithTheProvedDefinitions(t *testing.T) {
 				t.Fatalf("graph %d, record %d:\n got %s\nwant %s", no, i, got[i], want[i])
 			}
 		}
-		if len(r.machine.m.Epochs()) > 1 && r.exceedsBound() {
+		if len(r.machine.l.Epochs()) > 1 && r.exceedsBound() {
 			changedBeyond++
 		}
 	}
@@ -220,7 +220,7 @@ func (r *replay) startWith(view []*record.Record) {
 }
 
 func (r *replay) recordLine(i int) string {
-	byEpoch := r.machine.m.Verdicts()
+	byEpoch := r.machine.l.Verdicts()
 	verdicts := byEpoch[len(byEpoch)-1]
 	var final []history.Ref
 	for ref, v := range verdicts {
@@ -240,7 +240,7 @@ func (r *replay) recordLine(i int) string {
 // equivocators returns the number of equivocating tellers in each epoch.
 func (r *replay) equivocators() (counts []int) {
 	honest := func(k record.Key) bool { return !slices.Contains(r.machine.h.Forked(), k) }
-	for _, e := range r.machine.m.Epochs() {
+	for _, e := range r.machine.l.Epochs() {
 		counts = append(counts, len(slices.DeleteFunc(e.Tellers, honest)))
 	}
 	return counts
@@ -248,7 +248,7 @@ func (r *replay) equivocators() (counts []int) {
 
 func (r *replay) exceedsBound() bool {
 	counts := r.equivocators()
-	for i, e := range r.machine.m.Epochs() {
+	for i, e := range r.machine.l.Epochs() {
 		if counts[i] > faults(len(e.Tellers)) {
 			return true
 		}

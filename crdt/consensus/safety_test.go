@@ -29,7 +29,7 @@ func (a *argument) check(t *testing.T, w *world) {
 		if f.add(signed[i], i); n%20 != 0 && n != len(signed)-1 {
 			continue
 		}
-		now := f.m.Verdicts()
+		now := f.l.Verdicts()
 		for epoch := range min(len(earlier), len(now)) {
 			for ref, was := range earlier[epoch] {
 				was.Final = was.Final || now[epoch][ref].Final

@@ -92,10 +92,10 @@ func (e *epoch) loadLeader(k keptLeader) *leader {
 
 // Save writes a cache of the log for [Open]. The format is specific to this
 // machine. The caller must check w for errors.
-func (m *Log) Save(w io.Writer) {
-	s := snapshot{Base: m.base, Anchors: m.ownAnchors(), Hold: m.hold, HoldIn: m.holdIn, Batches: m.batches,
-		Added: m.added}
-	for _, e := range m.epochs {
+func (l *Log) Save(w io.Writer) {
+	s := snapshot{Base: l.base, Anchors: l.ownAnchors(), Hold: l.hold, HoldIn: l.holdIn, Batches: l.batches,
+		Added: l.added}
+	for _, e := range l.epochs {
 		k := keptEpoch{Tellers: e.tellers, Anchor: e.anchor, From: e.from, Last: history.None, Top: e.top}
 		if e.last != nil {
 			k.Last = e.last.ref
@@ -103,7 +103,7 @@ func (m *Log) Save(w io.Writer) {
 		s.Epochs = append(s.Epochs, k)
 	}
 	column.Write(w, record.Marshal(s))
-	for _, e := range m.epochs {
+	for _, e := range l.epochs {
 		e.save(w)
 	}
 }
@@ -151,30 +151,30 @@ var errCache = errors.New("cache of the minutes: it is cut off, or of another hi
 // Blocks are read in place, so loading costs one step per epoch and teller branch.
 // The caller must have verified by checksum that b is intact and belongs to h. It
 // must be 8-byte aligned and must not change while the log is in use.
-func Open(h *history.History, b []byte) (m *Log, rest []byte, err error) {
+func Open(h *history.History, b []byte) (l *Log, rest []byte, err error) {
 	var s snapshot
 	if record.Unmarshal(column.Read[byte](&b), &s) != nil || len(s.Epochs) == 0 || int(s.Added) > h.Len() {
 		return nil, nil, errCache
 	}
-	m = empty(h, s.Anchors)
-	m.batches = s.Batches
-	m.added = s.Added
-	m.hold = s.Hold
-	m.holdIn = s.HoldIn
+	l = empty(h, s.Anchors)
+	l.batches = s.Batches
+	l.added = s.Added
+	l.hold = s.Hold
+	l.holdIn = s.HoldIn
 	if len(s.Base) > 0 {
-		m.base = s.Base
+		l.base = s.Base
 	}
 	for _, k := range s.Epochs {
 		if err := checkTellers(k.Tellers); err != nil {
 			return nil, nil, fmt.Errorf("cache of the minutes: %w", err)
 		}
-		b = m.openEpoch(k.Anchor, k.Tellers).resume(k, b)
+		b = l.openEpoch(k.Anchor, k.Tellers).resume(k, b)
 		if b == nil {
 			return nil, nil, errCache
 		}
 	}
-	m.Add(history.Ref(h.Len() - 1))
-	return m, b, nil
+	l.Add(history.Ref(h.Len() - 1))
+	return l, b, nil
 }
 
 // resume loads what save wrote and returns the remaining bytes, or nil if b is

@@ -38,12 +38,12 @@ type branch struct {
 	stopped    *stop // where a panic has stopped it, or nil
 }
 
-func newBranch(m *consensus.Log, begins *Acts) *branch {
-	l := &branch{log: m, committed: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
+func newBranch(l *consensus.Log, begins *Acts) *branch {
+	b := &branch{log: l, committed: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
 		judged: history.None, tookTo: history.None, voters: table.New[history.Ref, int](), turnover: newTurnover()}
-	l.countVoters()
-	l.turnover.noteBeginning(m.Last(), begins.People)
-	return l
+	b.countVoters()
+	b.turnover.noteBeginning(l.Last(), begins.People)
+	return b
 }
 
 // forgetUndelivered drops what was derived from batches that the log has taken back.
@@ -217,9 +217,9 @@ func (c *Coop) indexAnchors(anchors []record.ID) {
 
 // restoreHold pins the leader that was pinned when the branch's anchors were
 // stored. See [consensus.Log.Hold].
-func (c *Coop) restoreHold(m *consensus.Log, by record.ID) {
+func (c *Coop) restoreHold(l *consensus.Log, by record.ID) {
 	if after, ok := c.h.Find(c.holds[by]); ok {
-		m.Hold(after, len(c.anchors[by]))
+		l.Hold(after, len(c.anchors[by]))
 	}
 }
 

@@ -178,10 +178,10 @@ func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
 		return err
 	}
 	c.indexAnchors(anchors)
-	m := consensus.New(c.h, acts.People.Tellers, c.anchors[record.ID{}]...)
-	c.restoreHold(m, record.ID{})
-	m.Add(history.Ref(c.h.Len() - 1))
-	c.branch = newBranch(m, acts)
+	l := consensus.New(c.h, acts.People.Tellers, c.anchors[record.ID{}]...)
+	c.restoreHold(l, record.ID{})
+	l.Add(history.Ref(c.h.Len() - 1))
+	c.branch = newBranch(l, acts)
 	c.branches = []*branch{c.branch}
 	c.layer = c.committed
 	c.rebuildBacklog()

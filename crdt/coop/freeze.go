@@ -101,12 +101,12 @@ func (c *Coop) judgeForcedChange(k *headcount, r *forcedChange) (why error) {
 
 // forcedBranch returns the branch with the log m that a re-seating starts. If the re-seating
 // panics, the branch stops at its branch point.
-func (c *Coop) forcedBranch(m *consensus.Log, below *branch, r *forcedChange) (l *branch) {
-	if c.panics(func() { l = newBranch(m, c.forcedActs(below, r)); l.committed.Ledger.CheckZero() }) {
-		l = newBranch(m, c.stateAt(below, c.find(r.After)).clone())
-		l.stopped = &stop{r.ref, c.frozenAt(r.ref)}
+func (c *Coop) forcedBranch(l *consensus.Log, below *branch, r *forcedChange) (b *branch) {
+	if c.panics(func() { b = newBranch(l, c.forcedActs(below, r)); b.committed.Ledger.CheckZero() }) {
+		b = newBranch(l, c.stateAt(below, c.find(r.After)).clone())
+		b.stopped = &stop{r.ref, c.frozenAt(r.ref)}
 	}
-	return l
+	return b
 }
 
 // settleFrozen updates [Coop.Frozen] and reports whether the co-op has frozen or thawed.

@@ -460,12 +460,12 @@ func cachedTables(t testing.TB, c *coop.Coop) []byte {
 	b := cached(c).Fold
 	head := slices.Clone(column.Read[byte](&b))
 	for courses := 0; ; courses++ {
-		m, rest, err := consensus.Open(c.History(), b)
+		l, rest, err := consensus.Open(c.History(), b)
 		if err != nil {
 			equal(t, "there are minutes", courses > 0, true)
 			return append(head, b...)
 		}
-		head, b = fmt.Append(head, m.Epochs(), m.Anchors(), m.Last(), m.Batches(), m.Held()), rest
+		head, b = fmt.Append(head, l.Epochs(), l.Anchors(), l.Last(), l.Batches(), l.Held()), rest
 	}
 }
 

@@ -92,27 +92,27 @@ func (c *Coop) saveBranch(w io.Writer, l *branch) {
 }
 
 // readBranch reads what saveBranch wrote.
-func readBranch(m *consensus.Log, b []byte, owner any) (l *branch, rest []byte, err error) {
+func readBranch(l *consensus.Log, b []byte, owner any) (other *branch, rest []byte, err error) {
 	committed, b, err := readActs(b, owner)
 	if err != nil {
 		return nil, nil, err
 	}
-	l = newBranch(m, committed)
-	l.voters = table.New[history.Ref, int]()
+	other = newBranch(l, committed)
+	other.voters = table.New[history.Ref, int]()
 	var earlier []history.Ref
-	if l.opening, b, err = readActs(b, owner); err == nil {
-		b, err = l.voters.Read(b, owner)
+	if other.opening, b, err = readActs(b, owner); err == nil {
+		b, err = other.voters.Read(b, owner)
 	}
 	if err == nil {
-		b, err = l.turnover.read(b, owner)
+		b, err = other.turnover.read(b, owner)
 	}
 	if err == nil {
 		b, err = record.UnmarshalFirst(b, &earlier)
 	}
 	for i := 0; err == nil && i < len(earlier); i++ {
-		l.asOf[earlier[i]], b, err = readActs(b, owner)
+		other.asOf[earlier[i]], b, err = readActs(b, owner)
 	}
-	return l, b, err
+	return other, b, err
 }
 
 // SaveGraph writes a snapshot of the history, so that [Restore] need not read
@@ -298,18 +298,18 @@ func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (branches []*br
 		}
 	}
 	var below *branch
-	for i, m := range orders {
-		var l *branch
-		if l, b, err = readBranch(m, b, owner); err != nil {
+	for i, l := range orders {
+		var other *branch
+		if other, b, err = readBranch(l, b, owner); err != nil {
 			return nil, nil, err
 		}
-		l.by = c.findForcedChange(by[i])
-		l.below = below
-		if l.by == nil && by[i] != (record.ID{}) {
+		other.by = c.findForcedChange(by[i])
+		other.below = below
+		if other.by == nil && by[i] != (record.ID{}) {
 			return nil, nil, errors.New("snapshot of a re-seating that is not held")
 		}
-		branches = append(branches, l)
-		below = l
+		branches = append(branches, other)
+		below = other
 	}
 	return branches, b, nil
 }

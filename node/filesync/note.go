@@ -24,38 +24,38 @@ const formatVersion = 1
 var noteEncoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
 // Have returns the co-op's id and a note that describes what this node holds.
-func (c Syncer) Have(ctx context.Context) (coop record.ID, note string, err error) {
+func (s Syncer) Have(ctx context.Context) (coop record.ID, note string, err error) {
 	var heads []record.ID
-	err = c.read(ctx, func() error {
-		h := c.Replica.Coop().History()
-		for _, ref := range c.Replica.Frontier() {
+	err = s.read(ctx, func() error {
+		h := s.Replica.Coop().History()
+		for _, ref := range s.Replica.Frontier() {
 			heads = append(heads, h.ID(ref))
 		}
 		return nil
 	})
-	return c.DataDir.Secrets().Coop, c.Note(heads), err
+	return s.DataDir.Secrets().Coop, s.Note(heads), err
 }
 
 // AskingForPhotos returns a note of this node that also asks for its missing photos and attachments.
-func (c Syncer) AskingForPhotos(ctx context.Context, note string) (string, error) {
-	held, err := c.ReadNote(note)
+func (s Syncer) AskingForPhotos(ctx context.Context, note string) (string, error) {
+	held, err := s.ReadNote(note)
 	if err != nil {
 		return "", err
 	}
-	wanted, err := c.wanted(ctx)
-	return c.Note(append(held, wanted...)), err
+	wanted, err := s.wanted(ctx)
+	return s.Note(append(held, wanted...)), err
 }
 
 // Note returns the note for a computer that holds these records and their ancestors.
-func (c Syncer) Note(held []record.ID) string {
+func (s Syncer) Note(held []record.ID) string {
 	held = record.SortIDs(append([]record.ID{}, held[:min(len(held), wire.MaxTips)]...))
-	head := wire.Bundle{Coop: c.DataDir.Secrets().Coop, Assumes: held}
+	head := wire.Bundle{Coop: s.DataDir.Secrets().Coop, Assumes: held}
 	return notePrefix + noteEncoding.EncodeToString(wire.Encode(head))
 }
 
 // ReadNote returns the records that a note lists. It ignores case and white space. An empty note
 // lists no records.
-func (c Syncer) ReadNote(note string) ([]record.ID, error) {
+func (s Syncer) ReadNote(note string) ([]record.ID, error) {
 	note = strings.ToLower(strings.Join(strings.Fields(note), ""))
 	if note == "" {
 		return []record.ID{}, nil
@@ -73,7 +73,7 @@ func (c Syncer) ReadNote(note string) ([]record.ID, error) {
 	switch {
 	case err != nil || !ok:
 		return nil, reason.New("bundle/note")
-	case said.Coop != c.DataDir.Secrets().Coop:
+	case said.Coop != s.DataDir.Secrets().Coop:
 		return nil, reason.New("bundle/other-note")
 	}
 	return said.Assumes, nil

@@ -40,16 +40,16 @@ type Turn struct {
 }
 
 // Parcel returns the first parcel of an exchange, which only says what this node holds.
-func (c Syncer) Parcel(ctx context.Context) ([]byte, error) { return c.parcel(ctx, []byte{}) }
+func (s Syncer) Parcel(ctx context.Context) ([]byte, error) { return s.parcel(ctx, []byte{}) }
 
-func (c Syncer) parcel(ctx context.Context, bundle []byte) ([]byte, error) {
-	p := parcel{Coop: c.DataDir.Secrets().Coop, Bundle: bundle}
-	err := c.read(ctx, func() error {
-		if !c.Replica.Joined() {
+func (s Syncer) parcel(ctx context.Context, bundle []byte) ([]byte, error) {
+	p := parcel{Coop: s.DataDir.Secrets().Coop, Bundle: bundle}
+	err := s.read(ctx, func() error {
+		if !s.Replica.Joined() {
 			return reason.New("node/not-admitted")
 		}
-		me, _ := c.Replica.Coop().People().Author(c.DataDir.Device().Public())
-		p.From, p.Holds = me.ID, landmarks(c.Replica.Coop().History())
+		me, _ := s.Replica.Coop().People().Author(s.DataDir.Device().Public())
+		p.From, p.Holds = me.ID, landmarks(s.Replica.Coop().History())
 		return nil
 	})
 	return record.Marshal(p), err
@@ -70,7 +70,7 @@ func landmarks(h *history.History) (ids []record.ID) {
 }
 
 // Exchange imports another computer's parcel and prepares the reply.
-func (c Syncer) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
+func (s Syncer) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	if version, ok := wire.LeadingVersion(b); ok && version > formatVersion {
 		return t, reason.New("pictures/version", version, formatVersion)
 	}
@@ -78,40 +78,40 @@ func (c Syncer) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	switch {
 	case record.Unmarshal(b, &p) != nil:
 		return t, reason.New("pictures/foreign")
-	case p.Coop != c.DataDir.Secrets().Coop:
+	case p.Coop != s.DataDir.Secrets().Coop:
 		return t, reason.New("bundle/other-note")
 	}
 	came := &Came{}
 	if len(p.Bundle) > 0 {
-		if came, err = c.Read(ctx, bytes.NewReader(p.Bundle), "", false); err != nil {
+		if came, err = s.Read(ctx, bytes.NewReader(p.Bundle), "", false); err != nil {
 			return t, err
 		}
 	}
 	t.Taken = came.Records
 	if came.Why != nil { // continuing would only bring the same records again
 		t.Why = came.Why
-		t.Answer, err = c.Parcel(ctx)
+		t.Answer, err = s.Parcel(ctx)
 		return t, err
 	}
 	var news parcelBuffer
-	t.Why = c.Write(ctx, &news, Order{For: p.From, Readers: [][]record.ID{p.Holds}, brief: true},
+	t.Why = s.Write(ctx, &news, Order{For: p.From, Readers: [][]record.ID{p.Holds}, brief: true},
 		func(n int) { t.Gives = n })
 	if t.Why != nil || t.Gives == 0 {
 		t.Gives, news = 0, parcelBuffer{}
 	}
-	if t.Why == nil && t.Gives == 0 && c.holds(ctx, p.Holds) {
+	if t.Why == nil && t.Gives == 0 && s.holds(ctx, p.Holds) {
 		return t, nil
 	}
-	t.Answer, err = c.parcel(ctx, news)
+	t.Answer, err = s.parcel(ctx, news)
 	return t, err
 }
 
 // holds reports whether this node has all of the records.
-func (c Syncer) holds(ctx context.Context, ids []record.ID) bool {
+func (s Syncer) holds(ctx context.Context, ids []record.ID) bool {
 	here := 0
-	err := c.Ask(ctx, func() {
+	err := s.Ask(ctx, func() {
 		for _, id := range ids {
-			if _, held := c.Replica.Coop().History().Find(id); held {
+			if _, held := s.Replica.Coop().History().Find(id); held {
 				here++
 			}
 		}

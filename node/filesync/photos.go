@@ -23,29 +23,29 @@ const maxWanted = 512
 
 // wanted returns the blobs to ask for. If there are too many it draws a sample, so that blobs which nobody has any
 // more cannot crowd out the others.
-func (c Syncer) wanted(ctx context.Context) (ids []record.ID, err error) {
+func (s Syncer) wanted(ctx context.Context) (ids []record.ID, err error) {
 	var names *photos.Names
-	if err = c.Ask(ctx, func() { names = c.Names() }); err != nil || names == nil {
+	if err = s.Ask(ctx, func() { names = s.Names() }); err != nil || names == nil {
 		return nil, err
 	}
-	ids = c.Photos.Missing(names)
+	ids = s.Photos.Missing(names)
 	rand.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
 	ids = ids[:min(len(ids), maxWanted)]
-	err = c.Ask(ctx, func() { ids = c.withoutRecords(ids) }) // a listing can name any ID as its photo
+	err = s.Ask(ctx, func() { ids = s.withoutRecords(ids) }) // a listing can name any ID as its photo
 	return ids, err
 }
 
 // withoutRecords deletes the IDs of stored records from ids. It runs in the event loop.
-func (c Syncer) withoutRecords(ids []record.ID) []record.ID {
+func (s Syncer) withoutRecords(ids []record.ID) []record.ID {
 	return slices.DeleteFunc(ids, func(id record.ID) bool {
-		_, held := c.Replica.Coop().History().Find(id)
+		_, held := s.Replica.Coop().History().Find(id)
 		return held
 	})
 }
 
 // askForPhotos yields the list of wanted blobs, if there are any. It returns false if iteration must stop.
-func (c Syncer) askForPhotos(ctx context.Context, yield func(wire.Message, error) bool) bool {
-	ids, err := c.wanted(ctx)
+func (s Syncer) askForPhotos(ctx context.Context, yield func(wire.Message, error) bool) bool {
+	ids, err := s.wanted(ctx)
 	if err != nil {
 		yield(nil, err)
 		return false
@@ -110,9 +110,9 @@ func (l photoLoad) addRecords(rs []*record.Record) {
 }
 
 // photosOf yields the pieces of the blobs that are stored here. It returns false if iteration must stop.
-func (c Syncer) photosOf(ctx context.Context, load photoLoad, yield func(wire.Message, error) bool) bool {
+func (s Syncer) photosOf(ctx context.Context, load photoLoad, yield func(wire.Message, error) bool) bool {
 	var names *photos.Names
-	if err := c.Ask(ctx, func() { names = c.Names() }); err != nil {
+	if err := s.Ask(ctx, func() { names = s.Names() }); err != nil {
 		yield(nil, err)
 		return false
 	}
@@ -131,10 +131,10 @@ func (c Syncer) photosOf(ctx context.Context, load photoLoad, yield func(wire.Me
 			load.blobs[p.Small], load.blobs[p.Large] = true, true
 		}
 	}
-	c.Photos.FetchForOthers(names, load.blobs)
+	s.Photos.FetchForOthers(names, load.blobs)
 	for _, id := range slices.SortedFunc(maps.Keys(load.blobs), record.ID.Compare) {
 		for at := uint64(0); ; at++ {
-			piece := c.Photos.Give(wire.Want{Blobs: []record.ID{id}, At: at})
+			piece := s.Photos.Give(wire.Want{Blobs: []record.ID{id}, At: at})
 			if piece.None() {
 				break
 			}

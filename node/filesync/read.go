@@ -43,10 +43,10 @@ type Came struct {
 
 // Read imports a sync file, or only previews it if look is true. An error means that the file is
 // unusable or the node failed. A file that is usable in part is reported through [Came.Why].
-func (c Syncer) Read(ctx context.Context, from io.Reader, passphrase string, look bool) (*Came, error) {
-	opened, err := bundle.Open(from, passphrase, c.DataDir.Device(), c.joinKey())
+func (s Syncer) Read(ctx context.Context, from io.Reader, passphrase string, look bool) (*Came, error) {
+	opened, err := bundle.Open(from, passphrase, s.DataDir.Device(), s.joinKey())
 	if reason.Is(err, bundle.NotForUs) && !look {
-		_ = c.Do(ctx, func() error { call(c.LockedOut); return nil }) // the first error matters more
+		_ = s.Do(ctx, func() error { call(s.LockedOut); return nil }) // the first error matters more
 	}
 	if err != nil {
 		return nil, err
@@ -55,16 +55,16 @@ func (c Syncer) Read(ctx context.Context, from io.Reader, passphrase string, loo
 	if err != nil {
 		return nil, err
 	}
-	u := fileImport{Syncer: c, previewOnly: look, result: Came{Kinds: map[string]int{}}}
+	u := fileImport{Syncer: s, previewOnly: look, result: Came{Kinds: map[string]int{}}}
 	u.startsFile = map[record.ID]bool{}
 	u.unseenHeads = map[record.ID]bool{}
 	u.result.Omits = slices.Clone(r.Head().Assumes)
-	err = c.Do(ctx, func() (err error) {
-		u.into, err = c.Replica.Import(r.Head())
-		if err == nil && c.Unattended {
+	err = s.Do(ctx, func() (err error) {
+		u.into, err = s.Replica.Import(r.Head())
+		if err == nil && s.Unattended {
 			u.into.Unattended()
 		}
-		if err == nil && c.KeepWaiting {
+		if err == nil && s.KeepWaiting {
 			u.into.KeepWaiting()
 		}
 		return err
@@ -78,7 +78,7 @@ func (c Syncer) Read(ctx context.Context, from io.Reader, passphrase string, loo
 			err = u.message(ctx, m)
 		}
 	}
-	closed := c.Do(context.WithoutCancel(ctx), u.close) // release the import even if the caller has gone
+	closed := s.Do(context.WithoutCancel(ctx), u.close) // release the import even if the caller has gone
 	switch why := (*reason.Reason)(nil); {
 	case closed != nil:
 		return nil, closed

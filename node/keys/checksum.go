@@ -37,13 +37,13 @@ func verifyChecksum(b []byte) ([]byte, error) {
 // replaceFile atomically and durably writes b and its checksum to the named
 // file. The temporary file is in the data directory, because the system's
 // temporary directory is no place for secrets.
-func (h *DataDir) replaceFile(name string, b []byte) error {
-	err := files.Replace(h.path(name), 0o600, func(to io.Writer) error {
+func (d *DataDir) replaceFile(name string, b []byte) error {
+	err := files.Replace(d.path(name), 0o600, func(to io.Writer) error {
 		_, err := to.Write(appendChecksum(b))
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	return files.SyncDir(h.dir)
+	return files.SyncDir(d.dir)
 }

@@ -5,8 +5,8 @@ package keys
 const fromHomeFile = "from-home"
 
 // FromHome returns what [DataDir.SetFromHome] has saved, or nil if the file is missing or damaged.
-func (h *DataDir) FromHome() []byte {
-	b, err := readOwn(h.path(fromHomeFile))
+func (d *DataDir) FromHome() []byte {
+	b, err := readOwn(d.path(fromHomeFile))
 	if err == nil {
 		b, err = verifyChecksum(b)
 	}
@@ -17,9 +17,9 @@ func (h *DataDir) FromHome() []byte {
 }
 
 // SetFromHome saves the state of syncing from home, which the caller has encrypted.
-func (h *DataDir) SetFromHome(sealed []byte) error {
-	if err := h.replaceFile(fromHomeFile, sealed); err != nil {
-		return writeError(h.path(fromHomeFile), err)
+func (d *DataDir) SetFromHome(sealed []byte) error {
+	if err := d.replaceFile(fromHomeFile, sealed); err != nil {
+		return writeError(d.path(fromHomeFile), err)
 	}
 	return nil
 }

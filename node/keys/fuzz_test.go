@@ -25,9 +25,9 @@ func put(t testing.TB, dir, name string, b []byte) {
 // nothing, and that a new mark repairs it.
 func FuzzMarker(f *testing.F) {
 	dir := f.TempDir()
-	h := open(f, dir)
-	h.Mark(9, id(9))
-	h.Close()
+	d := open(f, dir)
+	d.Mark(9, id(9))
+	d.Close()
 	whole, err := os.ReadFile(filepath.Join(dir, "marker"))
 	if err != nil {
 		f.Fatal(err)
@@ -37,24 +37,24 @@ func FuzzMarker(f *testing.F) {
 	f.Add([]byte{})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		dir := t.TempDir()
-		h := open(t, dir)
-		if err := h.Create(secrets()); err != nil {
+		d := open(t, dir)
+		if err := d.Create(secrets()); err != nil {
 			t.Fatal(err)
 		}
-		h.Close()
+		d.Close()
 		put(t, dir, "marker", b)
-		h = open(t, dir)
-		m, ok := h.Marked()
+		d = open(t, dir)
+		m, ok := d.Marked()
 		if ok && !bytes.Contains(b, m.ID[:]) {
 			t.Errorf("%x names %s", b, m.ID)
 		}
 		if ok {
 			return
 		}
-		if err := h.Mark(3, id(3)); err != nil {
+		if err := d.Mark(3, id(3)); err != nil {
 			t.Fatal(err)
 		}
-		h.Close()
+		d.Close()
 		if m, ok := open(t, dir).Marked(); !ok || m.Seq != 3 {
 			t.Errorf("after %x was written over: %v, %v", b, m, ok)
 		}
@@ -74,12 +74,12 @@ func FuzzSecrets(f *testing.F) {
 		b := sealed(text)
 		dir := t.TempDir()
 		put(t, dir, "secrets", b)
-		h, err := keys.Open(dir)
+		d, err := keys.Open(dir)
 		if err == nil {
-			if s := h.Secrets(); h.Device() == nil || s.Network == (keys.Secret{}) || h.Empty() {
+			if s := d.Secrets(); d.Device() == nil || s.Network == (keys.Secret{}) || d.Empty() {
 				t.Errorf("%q opened without a key", b)
 			}
-			h.Close()
+			d.Close()
 		}
 		if now, _ := os.ReadFile(filepath.Join(dir, "secrets")); !bytes.Equal(now, b) {
 			t.Errorf("%q became %q", b, now)
@@ -97,15 +97,15 @@ func FuzzPeers(f *testing.F) {
 	f.Fuzz(func(t *testing.T, addr string, before []byte) {
 		dir := t.TempDir()
 		put(t, dir, "peers", sealed(before))
-		h := open(t, dir)
-		if err := rememberPeer(h, device, []string{addr, addr}); err != nil {
+		d := open(t, dir)
+		if err := rememberPeer(d, device, []string{addr, addr}); err != nil {
 			t.Fatal(err)
 		}
-		old := h.PeerAddrs()
-		if err := rememberPeer(h, device, []string{addr}); err != nil {
+		old := d.PeerAddrs()
+		if err := rememberPeer(d, device, []string{addr}); err != nil {
 			t.Fatal(err)
 		}
-		if again := h.PeerAddrs(); len(again) > 1024 || len(again) > len(old) {
+		if again := d.PeerAddrs(); len(again) > 1024 || len(again) > len(old) {
 			t.Errorf("%q: %d addresses became %d", addr, len(old), len(again))
 		}
 	})

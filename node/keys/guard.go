@@ -144,12 +144,12 @@ func isGuardError(err error) bool {
 
 // GuardLike makes an empty directory protect its future secrets in the same way
 // as other. Use it when they will share a recovery phrase.
-func (h *DataDir) GuardLike(other *DataDir) {
+func (d *DataDir) GuardLike(other *DataDir) {
 	w := other.currentWrapping()
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if h.empty {
-		h.wrapping = w
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.empty {
+		d.wrapping = w
 	}
 }
 

@@ -24,12 +24,12 @@ import (
 
 func open(t testing.TB, dir string) *keys.DataDir {
 	t.Helper()
-	h, err := keys.Open(dir)
+	d, err := keys.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { h.Close() })
-	return h
+	t.Cleanup(func() { d.Close() })
+	return d
 }
 
 func secrets() keys.Secrets {
@@ -44,8 +44,8 @@ func secrets() keys.Secrets {
 func filled(t *testing.T) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
-	h := open(t, dir)
-	if err := errors.Join(h.Create(secrets()), h.Close()); err != nil {
+	d := open(t, dir)
+	if err := errors.Join(d.Create(secrets()), d.Close()); err != nil {
 		t.Fatal(err)
 	}
 	return dir
@@ -54,34 +54,34 @@ func filled(t *testing.T) (dir string) {
 func TestSecretsAreStoredOnceAndPrivately(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "deep", "home")
 	t.Setenv("TMPDIR", t.TempDir())
-	h := open(t, dir)
-	if !h.Empty() {
+	d := open(t, dir)
+	if !d.Empty() {
 		t.Fatal("a new home is not empty")
 	}
-	if err := h.Create(secrets()); err != nil {
+	if err := d.Create(secrets()); err != nil {
 		t.Fatal(err)
 	}
-	if err := h.Create(secrets()); !reason.Is(err, keys.HasCoop) {
+	if err := d.Create(secrets()); !reason.Is(err, keys.HasCoop) {
 		t.Errorf("second Create: %v, want HasCoop", err)
 	}
 	invites := []keys.DeviceInvite{{Key: record.Key{7}, Expires: 8}, {Key: record.Key{9}, Expires: 10}}
 	for _, i := range invites {
-		if err := h.AddDeviceInvite(i); err != nil {
+		if err := d.AddDeviceInvite(i); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := errors.Join(h.DropDeviceInvite(record.Key{7}), h.SetPort(4712), h.ForgetWords("")); err != nil {
+	if err := errors.Join(d.DropDeviceInvite(record.Key{7}), d.SetPort(4712), d.ForgetWords("")); err != nil {
 		t.Fatal(err)
 	}
-	h.Close()
+	d.Close()
 
 	want := secrets()
 	want.DeviceInvites, want.Port, want.Words = invites[1:], 4712, ""
-	h = open(t, dir)
-	if got := h.Secrets(); h.Empty() || fmt.Sprintf("%#v", got) != fmt.Sprintf("%#v", want) {
+	d = open(t, dir)
+	if got := d.Secrets(); d.Empty() || fmt.Sprintf("%#v", got) != fmt.Sprintf("%#v", want) {
 		t.Errorf("secrets are %#v, want %#v", got, want)
 	}
-	if h.Device().Public() != record.NewPrivate([32]byte{2}).Public() {
+	if d.Device().Public() != record.NewPrivate([32]byte{2}).Public() {
 		t.Error("the device's key is another")
 	}
 	info, err := os.Stat(filepath.Join(dir, "secrets"))
@@ -120,9 +120,9 @@ func TestCompleteDirectoryLosesRestoreFlag(t *testing.T) {
 // TestPhraseIsRemovedOnlyAfterConfirmation checks that the recovery phrase is removed only if the
 // three requested words are right, and that four letters of each suffice.
 func TestPhraseIsRemovedOnlyAfterConfirmation(t *testing.T) {
-	h := open(t, t.TempDir())
+	d := open(t, t.TempDir())
 	phrase, err := keys.ParsePhrase(fixedPhrase)
-	if err := errors.Join(err, h.Create(secrets())); err != nil {
+	if err := errors.Join(err, d.Create(secrets())); err != nil {
 		t.Fatal(err)
 	}
 	asked, said := phrase.Asked(), []string{}
@@ -134,22 +134,22 @@ func TestPhraseIsRemovedOnlyAfterConfirmation(t *testing.T) {
 		other := slices.Clone(said)
 		other[i] = "zoo"
 		for _, typed := range [][]string{other, said[:i]} {
-			err := h.ForgetWords(strings.Join(typed, " ") + " ")
-			if err == nil || err.Error() != fmt.Sprintf("phrase/other(%d)", n) || h.Secrets().Words != fixedPhrase {
-				t.Errorf("%q for the words %v: %v, the home has %q", typed, asked, err, h.Secrets().Words)
+			err := d.ForgetWords(strings.Join(typed, " ") + " ")
+			if err == nil || err.Error() != fmt.Sprintf("phrase/other(%d)", n) || d.Secrets().Words != fixedPhrase {
+				t.Errorf("%q for the words %v: %v, the home has %q", typed, asked, err, d.Secrets().Words)
 			}
 		}
 	}
-	if err := h.ForgetWords(strings.Join(said, " ")); err != nil || h.Secrets().Words != "" {
-		t.Errorf("%q for the words %v: %v, the home has %q", said, asked, err, h.Secrets().Words)
+	if err := d.ForgetWords(strings.Join(said, " ")); err != nil || d.Secrets().Words != "" {
+		t.Errorf("%q for the words %v: %v, the home has %q", said, asked, err, d.Secrets().Words)
 	}
 }
 
 // TestConcurrentUpdatesAreNotLost checks that no concurrent update of the secrets is lost. The
 // port is chosen while the node's loop may already be saving state.
 func TestConcurrentUpdatesAreNotLost(t *testing.T) {
-	h := open(t, t.TempDir())
-	if err := h.Create(secrets()); err != nil {
+	d := open(t, t.TempDir())
+	if err := d.Create(secrets()); err != nil {
 		t.Fatal(err)
 	}
 	const each = 20
@@ -157,14 +157,14 @@ func TestConcurrentUpdatesAreNotLost(t *testing.T) {
 	for first := range 2 {
 		changes.Go(func() {
 			for i := range each {
-				if err := h.AddDeviceInvite(keys.DeviceInvite{Key: record.Key{byte(first), byte(i)}}); err != nil {
+				if err := d.AddDeviceInvite(keys.DeviceInvite{Key: record.Key{byte(first), byte(i)}}); err != nil {
 					t.Error(err)
 				}
 			}
 		})
 	}
 	changes.Wait()
-	if got := len(h.DeviceInvites()); got != 2*each {
+	if got := len(d.DeviceInvites()); got != 2*each {
 		t.Errorf("the home has %d of %d codes", got, 2*each)
 	}
 }
@@ -173,17 +173,17 @@ func TestConcurrentUpdatesAreNotLost(t *testing.T) {
 // usable.
 func TestFailedCreateLeavesDirectoryEmpty(t *testing.T) {
 	dir := t.TempDir()
-	h := open(t, dir)
+	d := open(t, dir)
 	if err := os.Mkdir(filepath.Join(dir, "marker"), 0o700); err != nil { // makes the marker unwritable
 		t.Fatal(err)
 	}
-	if err := h.Create(secrets()); err == nil {
+	if err := d.Create(secrets()); err == nil {
 		t.Fatal("it was created without a marker")
 	}
-	if !h.Empty() {
+	if !d.Empty() {
 		t.Error("the home is not empty")
 	}
-	if err := h.Create(secrets()); err != nil {
+	if err := d.Create(secrets()); err != nil {
 		t.Errorf("filled later: %v", err)
 	}
 }
@@ -267,11 +267,11 @@ func TestMissingSecretsAreNotAnEmptyDirectory(t *testing.T) {
 	if err := os.WriteFile(path, whole, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	h := open(t, dir)
-	if err := h.Discard(); err != nil || !h.Empty() {
+	d := open(t, dir)
+	if err := d.Discard(); err != nil || !d.Empty() {
 		t.Fatal(err)
 	}
-	h.Close()
+	d.Close()
 	if !open(t, dir).Empty() {
 		t.Error("what was discarded is not empty")
 	}
@@ -409,24 +409,24 @@ func TestSecondOpenIsRefused(t *testing.T) {
 func TestNewestPeerAddressesAreKept(t *testing.T) {
 	bo, chi := record.NewPrivate([32]byte{1}).Public(), record.NewPrivate([32]byte{2}).Public()
 	dir := t.TempDir()
-	h := open(t, dir)
-	if got := h.PeerAddrs(); len(got) != 0 {
+	d := open(t, dir)
+	if got := d.PeerAddrs(); len(got) != 0 {
 		t.Errorf("addresses of a new home: %v", got)
 	}
 	for _, addrs := range [][]string{{"/a", "/b"}, {"/c"}, {"/a", "/" + strings.Repeat("x", 300)}, {}} {
-		if err := rememberPeer(h, bo, addrs); err != nil {
+		if err := rememberPeer(d, bo, addrs); err != nil {
 			t.Fatal(err)
 		}
 	}
-	h.Close()
-	h = open(t, dir)
-	if got := h.PeerAddrs(); !slices.Equal(got, []string{"/b", "/c", "/a"}) {
+	d.Close()
+	d = open(t, dir)
+	if got := d.PeerAddrs(); !slices.Equal(got, []string{"/b", "/c", "/a"}) {
 		t.Errorf("addresses are %v, want the newest last and the long one forgotten", got)
 	}
-	rememberPeer(h, chi, []string{"/b"}) // it is there now
-	gone, err := h.ForgetPeers(func(device record.Key) bool { return device == bo })
-	if err != nil || !slices.Equal(gone, []string{"/c", "/a"}) || !slices.Equal(h.PeerAddrs(), []string{"/b"}) {
-		t.Errorf("of Bo's device are forgotten %v, %v, and left %v", gone, err, h.PeerAddrs())
+	rememberPeer(d, chi, []string{"/b"}) // it is there now
+	gone, err := d.ForgetPeers(func(device record.Key) bool { return device == bo })
+	if err != nil || !slices.Equal(gone, []string{"/c", "/a"}) || !slices.Equal(d.PeerAddrs(), []string{"/b"}) {
+		t.Errorf("of Bo's device are forgotten %v, %v, and left %v", gone, err, d.PeerAddrs())
 	}
 	var many []string
 	for i := range 1030 {
@@ -435,11 +435,11 @@ func TestNewestPeerAddressesAreKept(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "peers"), []byte("/x\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if got := h.PeerAddrs(); len(got) != 0 {
+	if got := d.PeerAddrs(); len(got) != 0 {
 		t.Errorf("of a file without its checksum: %v", got)
 	}
-	rememberPeer(h, bo, many)
-	if got := h.PeerAddrs(); len(got) != 1024 || got[1023] != "/1029" {
+	rememberPeer(d, bo, many)
+	if got := d.PeerAddrs(); len(got) != 1024 || got[1023] != "/1029" {
 		t.Errorf("%d addresses, want the newest 1024", len(got))
 	}
 }
@@ -447,17 +447,17 @@ func TestNewestPeerAddressesAreKept(t *testing.T) {
 // TestKnownPeersDoNotRewriteFile checks that seeing the same peers again does not rewrite the
 // file.
 func TestKnownPeersDoNotRewriteFile(t *testing.T) {
-	h, err := keys.Open(t.TempDir())
+	d, err := keys.Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer h.Close()
+	defer d.Close()
 	for _, addr := range []string{"/a", "/b", "/a"} {
-		if err := rememberPeer(h, record.Key{1}, []string{addr}); err != nil {
+		if err := rememberPeer(d, record.Key{1}, []string{addr}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if got := h.PeerAddrs(); !slices.Equal(got, []string{"/a", "/b"}) {
+	if got := d.PeerAddrs(); !slices.Equal(got, []string{"/a", "/b"}) {
 		t.Errorf("the file has %v", got)
 	}
 }
@@ -466,9 +466,9 @@ func TestKnownPeersDoNotRewriteFile(t *testing.T) {
 // CLI asks for it first, but another client of the node might not.
 func TestChangingGuardNeedsOldPassphrase(t *testing.T) {
 	tier.Long(t)
-	h := open(t, filled(t))
-	defer h.Close()
-	lock := keys.NewLock(h, time.Now)
+	d := open(t, filled(t))
+	defer d.Close()
+	lock := keys.NewLock(d, time.Now)
 	if err := lock.Protect(keys.GuardPassphrase, "a long sentence of ours", ""); err != nil {
 		t.Fatal(err)
 	}
@@ -477,10 +477,10 @@ func TestChangingGuardNeedsOldPassphrase(t *testing.T) {
 	}
 }
 
-func rememberPeer(h *keys.DataDir, device record.Key, addrs []string) error {
+func rememberPeer(d *keys.DataDir, device record.Key, addrs []string) error {
 	var met []keys.Met
 	for _, addr := range addrs {
 		met = append(met, keys.Met{Addr: addr, Device: device})
 	}
-	return h.RememberPeers(met)
+	return d.RememberPeers(met)
 }

@@ -16,13 +16,13 @@ func TestDataDirectoriesAreListedUnopened(t *testing.T) {
 		t.Fatalf("an empty folder has %v", all)
 	}
 	first := filepath.Join(string(folder), "default")
-	h := open(t, first)
-	if err := h.Create(secrets()); err != nil {
+	d := open(t, first)
+	if err := d.Create(secrets()); err != nil {
 		t.Fatal(err)
 	}
-	w := h.Window()
+	w := d.Window()
 	w.Person, w.Coop = "Ana", "Willow Street"
-	if err := h.SetWindow(w); err != nil {
+	if err := d.SetWindow(w); err != nil {
 		t.Fatal(err)
 	}
 	os.Mkdir(filepath.Join(string(folder), "music"), 0o700)
@@ -45,21 +45,21 @@ func TestDataDirectoriesAreListedUnopened(t *testing.T) {
 // and needs the directory to be open.
 func TestRemoveOnCloseSparesUnrelatedFiles(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "home")
-	h := open(t, dir)
-	if err := h.Create(secrets()); err != nil {
+	d := open(t, dir)
+	if err := d.Create(secrets()); err != nil {
 		t.Fatal(err)
 	}
 	outside := filepath.Join(t.TempDir(), "letter")
 	os.WriteFile(outside, []byte("dear"), 0o600)
-	os.MkdirAll(filepath.Join(h.StoreDir(), "records"), 0o700)
-	os.Symlink(filepath.Dir(outside), filepath.Join(h.StoreDir(), "away"))
-	os.Mkdir(h.PhotosDir(), 0o700)
+	os.MkdirAll(filepath.Join(d.StoreDir(), "records"), 0o700)
+	os.Symlink(filepath.Dir(outside), filepath.Join(d.StoreDir(), "away"))
+	os.Mkdir(d.PhotosDir(), 0o700)
 	put(t, dir, "photo", []byte("mine"))
 	if _, err := keys.Open(dir); err == nil {
 		t.Fatal("the home is not locked")
 	}
-	h.RemoveOnClose()
-	if err := h.Close(); err != nil {
+	d.RemoveOnClose()
+	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}
 	left, err := os.ReadDir(dir)
@@ -70,12 +70,12 @@ func TestRemoveOnCloseSparesUnrelatedFiles(t *testing.T) {
 		t.Errorf("what is outside is gone: %v", err)
 	}
 	os.Remove(filepath.Join(dir, "photo"))
-	h = open(t, dir)
-	if !h.Empty() {
+	d = open(t, dir)
+	if !d.Empty() {
 		t.Error("the keys are still there")
 	}
-	h.RemoveOnClose()
-	h.Close()
+	d.RemoveOnClose()
+	d.Close()
 	if _, err := os.Stat(dir); err == nil {
 		t.Error("the empty folder is still there")
 	}

@@ -20,20 +20,20 @@ type fileLock interface {
 // writePID records this process in the lock file, only for the error message of
 // other processes. It overwrites the file without truncating it, so that a
 // concurrent reader always finds a number.
-func (h *DataDir) writePID() {
-	if f, err := openOwn(h.path(lockFile), os.O_WRONLY); err == nil {
+func (d *DataDir) writePID() {
+	if f, err := openOwn(d.path(lockFile), os.O_WRONLY); err == nil {
 		_, _ = f.WriteAt(fmt.Appendf(nil, "%-10d\n", os.Getpid()), 0)
 		f.Close()
 	}
 }
 
 // inUseError returns the [InUse] error, with the process that holds the lock.
-func (h *DataDir) inUseError() error {
+func (d *DataDir) inUseError() error {
 	by := reason.New("process/unknown")
-	if pid, err := readOwn(h.path(lockFile)); err == nil && len(bytes.TrimSpace(pid)) > 0 {
+	if pid, err := readOwn(d.path(lockFile)); err == nil && len(bytes.TrimSpace(pid)) > 0 {
 		by = reason.New("process/number", string(bytes.TrimSpace(pid)))
 	}
-	return reason.New(InUse, h.dir, by)
+	return reason.New(InUse, d.dir, by)
 }
 
 // LockHolder returns the ID of the process that has opened the data directory dir

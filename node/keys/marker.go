@@ -58,45 +58,45 @@ func decodeMarker(b []byte) (Marker, bool) {
 // back from a peer. It ignores a record older than the current marker. Only the
 // first write is synced, so after a power failure the marker may lag behind the
 // store, but it is never ahead of what was signed.
-func (h *DataDir) Mark(seq uint64, id record.ID) error {
-	f, err := h.openMarker()
+func (d *DataDir) Mark(seq uint64, id record.ID) error {
+	f, err := d.openMarker()
 	if err != nil {
-		return writeError(h.path(markerFile), err)
+		return writeError(d.path(markerFile), err)
 	}
-	if m, ok := h.Marked(); ok && m.Seq > seq {
+	if m, ok := d.Marked(); ok && m.Seq > seq {
 		return nil
 	}
-	m := Marker{seq, id, h.place}
+	m := Marker{seq, id, d.place}
 	if _, err := f.WriteAt(m.encode(), 0); err != nil {
-		return writeError(h.path(markerFile), err)
+		return writeError(d.path(markerFile), err)
 	}
-	if h.marked == nil {
-		err = errors.Join(f.Truncate(markerLen), f.Sync(), files.SyncDir(h.dir))
+	if d.marked == nil {
+		err = errors.Join(f.Truncate(markerLen), f.Sync(), files.SyncDir(d.dir))
 	}
-	h.marked = &m
-	return errors.Join(err, h.updateWitness(m))
+	d.marked = &m
+	return errors.Join(err, d.updateWitness(m))
 }
 
 // updateWitness copies the marker to the witness. On a system without a witness,
 // every start yields [MarkerUnasked].
-func (h *DataDir) updateWitness(m Marker) error {
-	if w := h.openWitness(); w != nil {
+func (d *DataDir) updateWitness(m Marker) error {
+	if w := d.openWitness(); w != nil {
 		return w.write(m)
 	}
 	return nil
 }
 
-func (h *DataDir) openWitness() *witness {
-	if h.witness == nil && h.Device() != nil {
-		h.witness, _ = openWitness(h.Device().Public())
+func (d *DataDir) openWitness() *witness {
+	if d.witness == nil && d.Device() != nil {
+		d.witness, _ = openWitness(d.Device().Public())
 	}
-	return h.witness
+	return d.witness
 }
 
 // Marked returns the current marker, or false if it is missing or torn.
-func (h *DataDir) Marked() (Marker, bool) {
-	if h.marked == nil {
-		b, err := readOwn(h.path(markerFile))
+func (d *DataDir) Marked() (Marker, bool) {
+	if d.marked == nil {
+		b, err := readOwn(d.path(markerFile))
 		if err != nil {
 			return Marker{}, false
 		}
@@ -104,22 +104,22 @@ func (h *DataDir) Marked() (Marker, bool) {
 		if !ok {
 			return m, false
 		}
-		h.marked = &m
+		d.marked = &m
 	}
-	return *h.marked, true
+	return *d.marked, true
 }
 
 // Unmark deletes the marker, so that the next [DataDir.Mark] can record an older
 // record.
-func (h *DataDir) Unmark() error {
-	if h.marker != nil {
-		h.marker.Close()
+func (d *DataDir) Unmark() error {
+	if d.marker != nil {
+		d.marker.Close()
 	}
-	h.marker = nil
-	h.marked = nil
-	h.place = [32]byte{}
-	if err := os.Remove(h.path(markerFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return writeError(h.path(markerFile), err)
+	d.marker = nil
+	d.marked = nil
+	d.place = [32]byte{}
+	if err := os.Remove(d.path(markerFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return writeError(d.path(markerFile), err)
 	}
 	return nil
 }
@@ -131,14 +131,14 @@ func (h *DataDir) Unmark() error {
 // After any verdict but [MarkerOK], the device must not sign until peers have
 // confirmed that they hold nothing newer. After [MarkerMoved] it needs the
 // user's confirmation, whatever peers say. The caller then calls [DataDir.Mark].
-func (h *DataDir) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) {
-	if h.Empty() {
+func (d *DataDir) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) {
+	if d.Empty() {
 		return MarkerOK, 0 // nothing has been signed yet
 	}
-	m, ok := h.Marked()
-	seen, witnessed := h.openWitness().read()
+	m, ok := d.Marked()
+	seen, witnessed := d.openWitness().read()
 	switch {
-	case !ok, m.place != h.currentPlace(), witnessed && m.place != seen.place:
+	case !ok, m.place != d.currentPlace(), witnessed && m.place != seen.place:
 		return MarkerMoved, m.Seq
 	case m.Seq > 0 && !holds(m.ID), seen.Seq > 0 && !holds(seen.ID):
 		return MarkerBehind, max(m.Seq, seen.Seq)
@@ -150,11 +150,11 @@ func (h *DataDir) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint6
 
 // currentPlace returns [placeOf] the marker file, or zero if it cannot be
 // opened.
-func (h *DataDir) currentPlace() [32]byte {
-	if h.marker != nil {
-		return h.place
+func (d *DataDir) currentPlace() [32]byte {
+	if d.marker != nil {
+		return d.place
 	}
-	f, err := openOwn(h.path(markerFile), os.O_RDONLY) // works on a read-only disk too
+	f, err := openOwn(d.path(markerFile), os.O_RDONLY) // works on a read-only disk too
 	if err != nil {
 		return [32]byte{}
 	}
@@ -162,15 +162,15 @@ func (h *DataDir) currentPlace() [32]byte {
 	return placeOf(f)
 }
 
-func (h *DataDir) openMarker() (*os.File, error) {
-	if h.marker != nil {
-		return h.marker, nil
+func (d *DataDir) openMarker() (*os.File, error) {
+	if d.marker != nil {
+		return d.marker, nil
 	}
-	f, err := openOwn(h.path(markerFile), os.O_RDWR|os.O_CREATE)
+	f, err := openOwn(d.path(markerFile), os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return nil, err
 	}
-	h.marker, h.place = f, placeOf(f)
+	d.marker, d.place = f, placeOf(f)
 	return f, nil
 }
 

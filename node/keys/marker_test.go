@@ -25,9 +25,9 @@ func upTo(n int) func(record.ID) bool {
 	}
 }
 
-func wantVerdict(t *testing.T, h *keys.DataDir, held int, want keys.Verdict) {
+func wantVerdict(t *testing.T, d *keys.DataDir, held int, want keys.Verdict) {
 	t.Helper()
-	if got, _ := h.CheckMarker(upTo(held)); got != want {
+	if got, _ := d.CheckMarker(upTo(held)); got != want {
 		t.Errorf("with %d records held the verdict is %d, want %d", held, got, want)
 	}
 }
@@ -37,8 +37,8 @@ func wantVerdict(t *testing.T, h *keys.DataDir, held int, want keys.Verdict) {
 func markedAt(t *testing.T, seq int) (dir string) {
 	t.Helper()
 	dir = filled(t)
-	h := open(t, dir)
-	if err := errors.Join(h.Mark(uint64(seq), id(seq)), h.Close()); err != nil {
+	d := open(t, dir)
+	if err := errors.Join(d.Mark(uint64(seq), id(seq)), d.Close()); err != nil {
 		t.Fatal(err)
 	}
 	return dir
@@ -46,34 +46,34 @@ func markedAt(t *testing.T, seq int) (dir string) {
 
 func TestMarkerDetectsStoreThatIsBehind(t *testing.T) {
 	dir := t.TempDir()
-	h := open(t, dir)
-	wantVerdict(t, h, 0, keys.MarkerOK)
-	if _, ok := h.Marked(); ok {
+	d := open(t, dir)
+	wantVerdict(t, d, 0, keys.MarkerOK)
+	if _, ok := d.Marked(); ok {
 		t.Error("a new home is marked")
 	}
-	h.Create(secrets())
+	d.Create(secrets())
 	for _, seq := range []int{1, 2, 9, 5} { // 5 comes back from a peer
-		if err := h.Mark(uint64(seq), id(seq)); err != nil {
+		if err := d.Mark(uint64(seq), id(seq)); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for range 2 {
-		if m, ok := h.Marked(); !ok || m.Seq != 9 || m.ID != id(9) {
+		if m, ok := d.Marked(); !ok || m.Seq != 9 || m.ID != id(9) {
 			t.Errorf("marker is %v, %v, want record 9", m, ok)
 		}
-		wantVerdict(t, h, 9, keys.MarkerOK)
-		wantVerdict(t, h, 12, keys.MarkerOK) // a crash between store and marker
-		wantVerdict(t, h, 8, keys.MarkerBehind)
-		wantVerdict(t, h, 0, keys.MarkerBehind)
-		h.Close()
-		h = open(t, dir)
+		wantVerdict(t, d, 9, keys.MarkerOK)
+		wantVerdict(t, d, 12, keys.MarkerOK) // a crash between store and marker
+		wantVerdict(t, d, 8, keys.MarkerBehind)
+		wantVerdict(t, d, 0, keys.MarkerBehind)
+		d.Close()
+		d = open(t, dir)
 	}
 	// The records are back, so the node continues.
-	if err := h.Mark(10, id(10)); err != nil {
+	if err := d.Mark(10, id(10)); err != nil {
 		t.Fatal(err)
 	}
-	wantVerdict(t, h, 10, keys.MarkerOK)
-	wantVerdict(t, h, 9, keys.MarkerBehind)
+	wantVerdict(t, d, 10, keys.MarkerOK)
+	wantVerdict(t, d, 9, keys.MarkerBehind)
 }
 
 // TestCopiedDirectoryIsDetected copies a whole data directory, including the marker, as a file
@@ -89,17 +89,17 @@ func TestCopiedDirectoryIsDetected(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	h := open(t, dir)
-	wantVerdict(t, h, 9, keys.MarkerOK)
-	h.Close()
-	h = open(t, copied)
-	wantVerdict(t, h, 9, keys.MarkerMoved)
-	wantVerdict(t, h, 8, keys.MarkerMoved)
-	h.Mark(8, id(8)) // peers return the missing records one by one
-	wantVerdict(t, h, 9, keys.MarkerMoved)
-	h.Mark(9, id(9))
-	wantVerdict(t, h, 9, keys.MarkerOK)
-	h.Close()
+	d := open(t, dir)
+	wantVerdict(t, d, 9, keys.MarkerOK)
+	d.Close()
+	d = open(t, copied)
+	wantVerdict(t, d, 9, keys.MarkerMoved)
+	wantVerdict(t, d, 8, keys.MarkerMoved)
+	d.Mark(8, id(8)) // peers return the missing records one by one
+	wantVerdict(t, d, 9, keys.MarkerMoved)
+	d.Mark(9, id(9))
+	wantVerdict(t, d, 9, keys.MarkerOK)
+	d.Close()
 	moved := filepath.Join(t.TempDir(), "home")
 	if err := os.Rename(copied, moved); err != nil {
 		t.Fatal(err)
@@ -117,35 +117,35 @@ func TestRolledBackMarkerIsDetected(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := open(t, dir)
-	h.Mark(9, id(9))
-	h.Close()
+	d := open(t, dir)
+	d.Mark(9, id(9))
+	d.Close()
 	if err := os.WriteFile(path, before, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	h = open(t, dir)
-	wantVerdict(t, h, 8, keys.MarkerBehind)
-	if _, last := h.CheckMarker(upTo(8)); last != 9 {
+	d = open(t, dir)
+	wantVerdict(t, d, 8, keys.MarkerBehind)
+	if _, last := d.CheckMarker(upTo(8)); last != 9 {
 		t.Errorf("the last record it signed is %d, want 9", last)
 	}
-	h.Close()
+	d.Close()
 	run := filepath.Join(os.Getenv("XDG_RUNTIME_DIR"), "coop")
 	if err := os.RemoveAll(run); err != nil { // simulates a reboot
 		t.Fatal(err)
 	}
-	h = open(t, dir)
-	wantVerdict(t, h, 7, keys.MarkerBehind)
-	wantVerdict(t, h, 8, keys.MarkerUnasked)
-	h.Mark(8, id(8))
-	wantVerdict(t, h, 8, keys.MarkerOK)
-	h.Close()
+	d = open(t, dir)
+	wantVerdict(t, d, 7, keys.MarkerBehind)
+	wantVerdict(t, d, 8, keys.MarkerUnasked)
+	d.Mark(8, id(8))
+	wantVerdict(t, d, 8, keys.MarkerOK)
+	d.Close()
 
 	// A directory that other users can access is not used for the witness.
 	if err := os.Chmod(run, 0o755); err != nil {
 		t.Fatal(err)
 	}
-	h = open(t, dir)
-	wantVerdict(t, h, 8, keys.MarkerUnasked)
+	d = open(t, dir)
+	wantVerdict(t, d, 8, keys.MarkerUnasked)
 	os.RemoveAll(run)
 }
 
@@ -162,9 +162,9 @@ func TestDirectoryRestoredInPlaceIsDetected(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		h := open(t, dir)
-		wantVerdict(t, h, 9, keys.MarkerMoved)
-		h.Close()
+		d := open(t, dir)
+		wantVerdict(t, d, 9, keys.MarkerMoved)
+		d.Close()
 	}
 }
 
@@ -179,23 +179,23 @@ func TestDamagedMarkerIsDistrusted(t *testing.T) {
 			if err := os.WriteFile(path, b, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			h := open(t, dir)
-			if m, ok := h.Marked(); ok {
+			d := open(t, dir)
+			if m, ok := d.Marked(); ok {
 				t.Fatalf("damaged at %d it reads %v", i, m)
 			}
-			wantVerdict(t, h, 9, keys.MarkerMoved)
-			h.Close()
+			wantVerdict(t, d, 9, keys.MarkerMoved)
+			d.Close()
 		}
 	}
-	h := open(t, dir)
-	h.Mark(3, id(3))
-	wantVerdict(t, h, 3, keys.MarkerOK)
+	d := open(t, dir)
+	d.Mark(3, id(3))
+	wantVerdict(t, d, 3, keys.MarkerOK)
 }
 
 func BenchmarkMark(b *testing.B) {
-	h := open(b, b.TempDir())
+	d := open(b, b.TempDir())
 	for i := 0; b.Loop(); i++ {
-		if err := h.Mark(uint64(i), id(i)); err != nil {
+		if err := d.Mark(uint64(i), id(i)); err != nil {
 			b.Fatal(err)
 		}
 	}

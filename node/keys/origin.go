@@ -13,17 +13,17 @@ type Origin struct {
 }
 
 // Origin returns what [DataDir.SetOrigin] has saved. Only its first call reads the disk.
-func (h *DataDir) Origin() Origin {
-	if h.origin.Load() == nil {
-		h.origin.CompareAndSwap(nil, new(h.Window().Origin))
+func (d *DataDir) Origin() Origin {
+	if d.origin.Load() == nil {
+		d.origin.CompareAndSwap(nil, new(d.Window().Origin))
 	}
-	return *h.origin.Load()
+	return *d.origin.Load()
 }
 
 // SetOrigin saves how the directory was set up. It is kept with the [Window], which can be read without a passphrase.
-func (h *DataDir) SetOrigin(o Origin) error {
-	h.origin.Store(&o)
-	w := h.Window()
+func (d *DataDir) SetOrigin(o Origin) error {
+	d.origin.Store(&o)
+	w := d.Window()
 	w.Origin = o
-	return h.SetWindow(w)
+	return d.SetWindow(w)
 }

@@ -10,11 +10,11 @@ import (
 )
 
 func TestDriveWithoutPermissionsGetsNoSecrets(t *testing.T) {
-	h, err := Open(t.TempDir())
+	d, err := Open(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer h.Close()
+	defer d.Close()
 	defer func() { createProbe = os.CreateTemp }()
 	createProbe = func(dir, pattern string) (*os.File, error) {
 		f, err := os.CreateTemp(dir, pattern)
@@ -23,9 +23,9 @@ func TestDriveWithoutPermissionsGetsNoSecrets(t *testing.T) {
 		}
 		return f, err
 	}
-	before, _ := os.ReadDir(h.dir)
-	err = h.Create(Secrets{})
-	if after, _ := os.ReadDir(h.dir); !reason.Is(err, "home/no-permissions") || len(after) != len(before) {
+	before, _ := os.ReadDir(d.dir)
+	err = d.Create(Secrets{})
+	if after, _ := os.ReadDir(d.dir); !reason.Is(err, "home/no-permissions") || len(after) != len(before) {
 		t.Errorf("Create returns %v and leaves %v", err, after)
 	}
 }

@@ -23,8 +23,8 @@ type Met struct {
 
 // Peers returns the remembered addresses, the most recent last. It returns nil
 // if the file is damaged, since wrong addresses would only waste time.
-func (h *DataDir) Peers() (all []Met) {
-	b, err := readOwn(h.path(peersFile))
+func (d *DataDir) Peers() (all []Met) {
+	b, err := readOwn(d.path(peersFile))
 	if err == nil {
 		b, err = verifyChecksum(b)
 	}
@@ -41,17 +41,17 @@ func (h *DataDir) Peers() (all []Met) {
 	return all
 }
 
-func (h *DataDir) setPeers(all []Met) error {
+func (d *DataDir) setPeers(all []Met) error {
 	var b strings.Builder
 	for _, m := range all {
 		fmt.Fprintln(&b, m.Addr, m.Device)
 	}
-	return h.replaceFile(peersFile, []byte(b.String()))
+	return d.replaceFile(peersFile, []byte(b.String()))
 }
 
 // PeerAddrs is like [DataDir.Peers], but returns only the addresses.
-func (h *DataDir) PeerAddrs() (addrs []string) {
-	for _, m := range h.Peers() {
+func (d *DataDir) PeerAddrs() (addrs []string) {
+	for _, m := range d.Peers() {
 		addrs = append(addrs, m.Addr)
 	}
 	return addrs
@@ -59,8 +59,8 @@ func (h *DataDir) PeerAddrs() (addrs []string) {
 
 // RememberPeers records the addresses at which devices were seen. When the list is full, the oldest entries are
 // dropped.
-func (h *DataDir) RememberPeers(met []Met) error {
-	old := h.Peers()
+func (d *DataDir) RememberPeers(met []Met) error {
+	old := d.Peers()
 	isNew := func(m Met) bool { return !slices.Contains(old[max(0, len(old)-maxPeerAddrs/2):], m) }
 	if !slices.ContainsFunc(met, isNew) {
 		// All are known and far from being dropped. Rewriting the file only to
@@ -81,13 +81,13 @@ func (h *DataDir) RememberPeers(met []Met) error {
 	if slices.Equal(all, old) {
 		return nil
 	}
-	return h.setPeers(all)
+	return d.setPeers(all)
 }
 
 // ForgetPeers removes the addresses of the devices for which isOut is true, and
 // returns them.
-func (h *DataDir) ForgetPeers(isOut func(device record.Key) bool) (gone []string, err error) {
-	left := slices.DeleteFunc(h.Peers(), func(m Met) bool {
+func (d *DataDir) ForgetPeers(isOut func(device record.Key) bool) (gone []string, err error) {
+	left := slices.DeleteFunc(d.Peers(), func(m Met) bool {
 		out := isOut(m.Device)
 		if out {
 			gone = append(gone, m.Addr)
@@ -97,13 +97,13 @@ func (h *DataDir) ForgetPeers(isOut func(device record.Key) bool) (gone []string
 	if len(gone) == 0 {
 		return nil, nil
 	}
-	return gone, h.setPeers(left)
+	return gone, d.setPeers(left)
 }
 
 // Addresses returns the lists saved by [DataDir.SetAddresses]. It returns nil if
 // the file is damaged, since peers will send them again.
-func (h *DataDir) Addresses() (lists [][]byte) {
-	b, err := readOwn(h.path(addrsFile))
+func (d *DataDir) Addresses() (lists [][]byte) {
+	b, err := readOwn(d.path(addrsFile))
 	if err == nil {
 		b, err = verifyChecksum(b)
 	}
@@ -115,9 +115,9 @@ func (h *DataDir) Addresses() (lists [][]byte) {
 
 // SetAddresses replaces the saved address lists, which nodes sign to announce
 // where they can be reached.
-func (h *DataDir) SetAddresses(lists [][]byte) error {
-	if slices.EqualFunc(lists, h.Addresses(), bytes.Equal) {
+func (d *DataDir) SetAddresses(lists [][]byte) error {
+	if slices.EqualFunc(lists, d.Addresses(), bytes.Equal) {
 		return nil
 	}
-	return h.replaceFile(addrsFile, record.Marshal(lists))
+	return d.replaceFile(addrsFile, record.Marshal(lists))
 }

@@ -17,19 +17,19 @@ var homeEntries = []string{
 
 // RemoveOnClose makes [DataDir.Close] delete the data directory, including its
 // keys. Unrelated files in it are kept. The caller must have warned the user.
-func (h *DataDir) RemoveOnClose() { h.removed.Store(true) }
+func (d *DataDir) RemoveOnClose() { d.removed.Store(true) }
 
 // remove deletes [homeEntries] without following links.
-func (h *DataDir) remove() error {
+func (d *DataDir) remove() error {
 	for _, name := range homeEntries {
-		err := os.RemoveAll(h.path(name))
+		err := os.RemoveAll(d.path(name))
 		if err != nil && name == lockFile { // Windows cannot remove an open file
-			err = errors.Join(h.lock.Unlock(), os.Remove(h.path(name)))
+			err = errors.Join(d.lock.Unlock(), os.Remove(d.path(name)))
 		}
 		if err != nil {
-			return writeError(h.path(name), err)
+			return writeError(d.path(name), err)
 		}
 	}
-	_ = os.Remove(h.dir) // fails if unrelated files remain
+	_ = os.Remove(d.dir) // fails if unrelated files remain
 	return nil
 }

@@ -68,24 +68,24 @@ type DeviceInvite struct {
 }
 
 // Secrets returns the current secrets. The caller must not modify their slices.
-func (h *DataDir) Secrets() Secrets {
-	h.mu.RLock()
-	defer h.mu.RUnlock()
-	return h.secrets
+func (d *DataDir) Secrets() Secrets {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	return d.secrets
 }
 
 // Device returns the device key, or nil if the directory is empty.
-func (h *DataDir) Device() *record.Private {
-	h.mu.RLock()
-	defer h.mu.RUnlock()
-	return h.device
+func (d *DataDir) Device() *record.Private {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	return d.device
 }
 
 // ForgetWords removes the recovery phrase from this computer. Unless paper is
 // empty, it must contain the words at the positions that [Phrase.Asked] returns,
 // which shows that the user has written the phrase down.
-func (h *DataDir) ForgetWords(paper string) error {
-	if words := h.Secrets().Words; paper != "" && words != "" {
+func (d *DataDir) ForgetWords(paper string) error {
+	if words := d.Secrets().Words; paper != "" && words != "" {
 		p, err := ParsePhrase(words)
 		if err == nil {
 			err = p.checkAsked(paper)
@@ -94,61 +94,61 @@ func (h *DataDir) ForgetWords(paper string) error {
 			return err
 		}
 	}
-	if err := h.updateSecrets(func(s *Secrets) { s.Words = "" }); err != nil {
+	if err := d.updateSecrets(func(s *Secrets) { s.Words = "" }); err != nil {
 		return err
 	}
-	return h.purgeSecrets()
+	return d.purgeSecrets()
 }
 
 // purgeSecrets makes the earlier versions of the secrets unrecoverable.
-func (h *DataDir) purgeSecrets() error {
+func (d *DataDir) purgeSecrets() error {
 	if err := files.Purge(); err != nil {
-		return writeError(h.path(secretsFile), err)
+		return writeError(d.path(secretsFile), err)
 	}
 	return nil
 }
 
 // TakeCode replaces the invitation, network secret and join request of a device
 // that is still joining. Its keys stay the same.
-func (h *DataDir) TakeCode(invite string, network Secret, request []byte) error {
-	return h.updateSecrets(func(s *Secrets) { s.Invite, s.Network, s.JoinRequest = invite, network, request })
+func (d *DataDir) TakeCode(invite string, network Secret, request []byte) error {
+	return d.updateSecrets(func(s *Secrets) { s.Invite, s.Network, s.JoinRequest = invite, network, request })
 }
 
 // DropCode forgets the invitation once the node has joined and found a peer.
 // Otherwise the node would keep dialing the inviter, who may be expelled later.
-func (h *DataDir) DropCode() error {
-	if h.Secrets().Invite == "" {
+func (d *DataDir) DropCode() error {
+	if d.Secrets().Invite == "" {
 		return nil
 	}
-	return h.updateSecrets(func(s *Secrets) { s.Invite = "" })
+	return d.updateSecrets(func(s *Secrets) { s.Invite = "" })
 }
 
 // SetPort saves the port on which the node listens.
-func (h *DataDir) SetPort(port int) error { return h.updateSecrets(func(s *Secrets) { s.Port = port }) }
+func (d *DataDir) SetPort(port int) error { return d.updateSecrets(func(s *Secrets) { s.Port = port }) }
 
 // SetRelay saves whether the node acts as a relay.
-func (h *DataDir) SetRelay(on bool) error { return h.updateSecrets(func(s *Secrets) { s.Relay = on }) }
+func (d *DataDir) SetRelay(on bool) error { return d.updateSecrets(func(s *Secrets) { s.Relay = on }) }
 
 // Keep applies change to the [Kept] state and saves it.
-func (h *DataDir) Keep(change func(*Kept)) error {
-	return h.updateSecrets(func(s *Secrets) { change(&s.Kept) })
+func (d *DataDir) Keep(change func(*Kept)) error {
+	return d.updateSecrets(func(s *Secrets) { change(&s.Kept) })
 }
 
 // DeviceInvites returns the unused invitations for the user's other devices.
-func (h *DataDir) DeviceInvites() []DeviceInvite { return h.Secrets().DeviceInvites }
+func (d *DataDir) DeviceInvites() []DeviceInvite { return d.Secrets().DeviceInvites }
 
 // AddDeviceInvite saves an invitation for another device, unless it is already
 // saved.
-func (h *DataDir) AddDeviceInvite(i DeviceInvite) error {
-	if slices.ContainsFunc(h.DeviceInvites(), func(has DeviceInvite) bool { return has.Key == i.Key }) {
+func (d *DataDir) AddDeviceInvite(i DeviceInvite) error {
+	if slices.ContainsFunc(d.DeviceInvites(), func(has DeviceInvite) bool { return has.Key == i.Key }) {
 		return nil
 	}
-	return h.updateSecrets(func(s *Secrets) { s.DeviceInvites = append(slices.Clone(s.DeviceInvites), i) })
+	return d.updateSecrets(func(s *Secrets) { s.DeviceInvites = append(slices.Clone(s.DeviceInvites), i) })
 }
 
 // DropDeviceInvite removes an invitation that has been used.
-func (h *DataDir) DropDeviceInvite(key record.Key) error {
-	return h.updateSecrets(func(s *Secrets) {
+func (d *DataDir) DropDeviceInvite(key record.Key) error {
+	return d.updateSecrets(func(s *Secrets) {
 		used := func(i DeviceInvite) bool { return i.Key == key }
 		s.DeviceInvites = slices.DeleteFunc(slices.Clone(s.DeviceInvites), used)
 	})

@@ -12,12 +12,12 @@ import (
 )
 
 // readSecrets loads the secrets file. If it is absent, the directory is empty.
-func (h *DataDir) readSecrets(passphrase string) error {
-	path := h.path(secretsFile)
+func (d *DataDir) readSecrets(passphrase string) error {
+	path := d.path(secretsFile)
 	f, err := openOwn(path, os.O_RDONLY)
 	if errors.Is(err, fs.ErrNotExist) {
-		h.empty = true
-		return h.checkNeverUsed()
+		d.empty = true
+		return d.checkNeverUsed()
 	}
 	if err != nil {
 		return readError(path, err)
@@ -34,7 +34,7 @@ func (h *DataDir) readSecrets(passphrase string) error {
 	if err != nil {
 		return readError(path, err)
 	}
-	switch err := h.decodeSecrets(b, passphrase); {
+	switch err := d.decodeSecrets(b, passphrase); {
 	case isGuardError(err):
 		return err
 	case errors.Is(err, errNewerSecrets):
@@ -42,17 +42,17 @@ func (h *DataDir) readSecrets(passphrase string) error {
 	case err != nil:
 		return reason.New(Damaged, path, err)
 	}
-	h.device = record.NewPrivate(h.secrets.Device)
-	_ = os.Remove(h.path(refillFile)) // left over if a crash interrupted the last step of Refill
-	_ = format.Record(h.dir)          // the disk may be read-only, and a directory without the file is in this format
+	d.device = record.NewPrivate(d.secrets.Device)
+	_ = os.Remove(d.path(refillFile)) // left over if a crash interrupted the last step of Refill
+	_ = format.Record(d.dir)          // the disk may be read-only, and a directory without the file is in this format
 	return nil
 }
 
 // checkNeverUsed returns an error if a directory without secrets has a marker,
 // which shows that it once had them.
-func (h *DataDir) checkNeverUsed() error {
-	if _, err := os.Lstat(h.path(markerFile)); err == nil {
-		return Missing(h.dir)
+func (d *DataDir) checkNeverUsed() error {
+	if _, err := os.Lstat(d.path(markerFile)); err == nil {
+		return Missing(d.dir)
 	}
 	return nil
 }
@@ -70,11 +70,11 @@ func Missing(dir string) error {
 var errNewerSecrets = errors.New("unknown fields")
 
 // decodeSecrets verifies, decrypts and parses the contents of the secrets file.
-func (h *DataDir) decodeSecrets(b []byte, passphrase string) error {
-	s := &h.secrets
+func (d *DataDir) decodeSecrets(b []byte, passphrase string) error {
+	s := &d.secrets
 	b, err := verifyChecksum(b)
 	if err == nil {
-		h.wrapping, b, err = unwrap(b, passphrase)
+		d.wrapping, b, err = unwrap(b, passphrase)
 	}
 	if err != nil {
 		return err
@@ -93,17 +93,17 @@ func (h *DataDir) decodeSecrets(b []byte, passphrase string) error {
 
 // updateSecrets applies change to the secrets and saves them. Concurrent updates
 // are serialized.
-func (h *DataDir) updateSecrets(change func(*Secrets)) error {
-	h.changing.Lock()
-	defer h.changing.Unlock()
-	s := h.Secrets()
+func (d *DataDir) updateSecrets(change func(*Secrets)) error {
+	d.changing.Lock()
+	defer d.changing.Unlock()
+	s := d.Secrets()
 	change(&s)
-	return h.writeSecrets(s, h.currentWrapping())
+	return d.writeSecrets(s, d.currentWrapping())
 }
 
 // writeSecrets replaces the secrets atomically: a crash leaves the old file or
 // the new one.
-func (h *DataDir) writeSecrets(s Secrets, w wrapping) error {
+func (d *DataDir) writeSecrets(s Secrets, w wrapping) error {
 	b, err := json.MarshalIndent(s, "", "\t")
 	if err == nil {
 		b, err = w.wrap(b)
@@ -111,26 +111,26 @@ func (h *DataDir) writeSecrets(s Secrets, w wrapping) error {
 	if err != nil {
 		return err
 	}
-	if err := h.replaceFile(secretsFile, append(b, '\n')); err != nil {
-		return writeError(h.path(secretsFile), err)
+	if err := d.replaceFile(secretsFile, append(b, '\n')); err != nil {
+		return writeError(d.path(secretsFile), err)
 	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.secrets, h.device, h.empty, h.wrapping = s, record.NewPrivate(s.Device), false, w
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.secrets, d.device, d.empty, d.wrapping = s, record.NewPrivate(s.Device), false, w
 	return nil
 }
 
-func (h *DataDir) currentWrapping() wrapping {
-	h.mu.RLock()
-	defer h.mu.RUnlock()
-	return h.wrapping
+func (d *DataDir) currentWrapping() wrapping {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	return d.wrapping
 }
 
 // removeTempSecrets deletes temporary copies of the secrets that a crash left
 // behind. They would stay in plain text when the user turns on encryption.
-func (h *DataDir) removeTempSecrets() {
-	left, _ := fs.Glob(os.DirFS(h.dir), files.Unfinished(secretsFile)+"*")
+func (d *DataDir) removeTempSecrets() {
+	left, _ := fs.Glob(os.DirFS(d.dir), files.Unfinished(secretsFile)+"*")
 	for _, name := range left {
-		_ = os.Remove(h.path(name)) // the disk may be read-only
+		_ = os.Remove(d.path(name)) // the disk may be read-only
 	}
 }

@@ -17,23 +17,23 @@ const trusteeFile = "trustee"
 const TrusteeSecretsLost = "trustees/secrets-lost"
 
 // trusteeWrapping encrypts the file under the device key, so that whatever guards that key guards the file too.
-func (h *DataDir) trusteeWrapping() wrapping {
-	seed := h.Device().Seed()
+func (d *DataDir) trusteeWrapping() wrapping {
+	seed := d.Device().Seed()
 	mac := hmac.New(sha256.New, seed[:])
 	mac.Write([]byte("coop/1 trustee secrets"))
 	return wrapping{key: Secret(mac.Sum(nil))}
 }
 
 // TrusteeSecrets returns what [DataDir.SetTrusteeSecrets] saved, or nil.
-func (h *DataDir) TrusteeSecrets() ([]byte, error) {
-	b, err := readOwn(h.path(trusteeFile))
+func (d *DataDir) TrusteeSecrets() ([]byte, error) {
+	b, err := readOwn(d.path(trusteeFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {
-		return nil, readError(h.path(trusteeFile), err)
+		return nil, readError(d.path(trusteeFile), err)
 	}
 	if b, err = verifyChecksum(b); err == nil {
-		b, err = h.trusteeWrapping().cipher().Open(nil, nil, b, nil)
+		b, err = d.trusteeWrapping().cipher().Open(nil, nil, b, nil)
 	}
 	if err != nil {
 		return nil, reason.New(TrusteeSecretsLost)
@@ -42,10 +42,10 @@ func (h *DataDir) TrusteeSecrets() ([]byte, error) {
 }
 
 // SetTrusteeSecrets replaces a trustee's secrets atomically and durably.
-func (h *DataDir) SetTrusteeSecrets(b []byte) error {
-	sealed := h.trusteeWrapping().cipher().Seal(nil, nil, b, nil)
-	if err := h.replaceFile(trusteeFile, sealed); err != nil {
-		return writeError(h.path(trusteeFile), err)
+func (d *DataDir) SetTrusteeSecrets(b []byte) error {
+	sealed := d.trusteeWrapping().cipher().Seal(nil, nil, b, nil)
+	if err := d.replaceFile(trusteeFile, sealed); err != nil {
+		return writeError(d.path(trusteeFile), err)
 	}
 	return nil
 }

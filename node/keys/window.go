@@ -26,7 +26,7 @@ type Window struct {
 // Window returns the settings saved by [DataDir.SetWindow]. If they are missing or
 // damaged, it returns defaults with a new key, and browsers must authenticate
 // again.
-func (h *DataDir) Window() Window { return readWindow(h.dir) }
+func (d *DataDir) Window() Window { return readWindow(d.dir) }
 
 func readWindow(dir string) (w Window) {
 	b, err := readOwn(filepath.Join(dir, windowFile))
@@ -41,30 +41,30 @@ func readWindow(dir string) (w Window) {
 }
 
 // Call saves the names of the person and the co-op, if they have changed.
-func (h *DataDir) Call(person, coop string) error {
-	w := h.Window()
+func (d *DataDir) Call(person, coop string) error {
+	w := d.Window()
 	if w.Person == person && w.Coop == coop {
 		return nil
 	}
 	w.Person, w.Coop = person, coop
-	return h.SetWindow(w)
+	return d.SetWindow(w)
 }
 
 // CallAnew records that the co-op is the successor of another.
-func (h *DataDir) CallAnew() error {
-	w := h.Window()
+func (d *DataDir) CallAnew() error {
+	w := d.Window()
 	w.Anew = true
-	return h.SetWindow(w)
+	return d.SetWindow(w)
 }
 
 // SetWindow saves the settings of the web UI.
-func (h *DataDir) SetWindow(w Window) error {
+func (d *DataDir) SetWindow(w Window) error {
 	b, err := json.Marshal(w)
 	if err != nil {
 		return err
 	}
-	if err := h.replaceFile(windowFile, b); err != nil {
-		return writeError(h.path(windowFile), err)
+	if err := d.replaceFile(windowFile, b); err != nil {
+		return writeError(d.path(windowFile), err)
 	}
 	return nil
 }

@@ -62,7 +62,7 @@ type Photos struct {
 
 // Open opens the photos in dir. Other members' photos may take up to most bytes.
 func Open(dir string, most int64) (*Photos, error) {
-	a, err := photostore.Open(dir)
+	s, err := photostore.Open(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func Open(dir string, most int64) (*Photos, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Photos{store: a, quota: most, changed: make(chan struct{}, 1), rejected: map[record.ID]int{}}
+	p := &Photos{store: s, quota: most, changed: make(chan struct{}, 1), rejected: map[record.ID]int{}}
 	p.Attachments = &Attachments{
 		store: files, cacheBytes: most / cacheShare, wake: p.wake, oversized: map[record.ID]int{},
 	}

@@ -12,8 +12,8 @@ import (
 const readMarksName = "messages-read"
 
 // ReadMessages marks the user's conversation with a person as read on this device.
-func (a *Prefs) ReadMessages(ctx context.Context, who string) error {
-	return a.do(ctx, func(v *view.View) error {
+func (p *Prefs) ReadMessages(ctx context.Context, who string) error {
+	return p.do(ctx, func(v *view.View) error {
 		with, err := v.FindPerson(who)
 		if err != nil {
 			return err
@@ -22,24 +22,24 @@ func (a *Prefs) ReadMessages(ctx context.Context, who string) error {
 		if n == 0 {
 			return nil
 		}
-		marks := slices.DeleteFunc(slices.Clone(a.readMarks), func(r view.ReadMark) bool { return r.With == with.ID })
+		marks := slices.DeleteFunc(slices.Clone(p.readMarks), func(r view.ReadMark) bool { return r.With == with.ID })
 		marks = append(marks[max(0, len(marks)-maxReadMarks+1):], mark)
-		if err := a.store.SetSmall(readMarksName, record.Marshal(marks)); err != nil {
+		if err := p.store.SetSmall(readMarksName, record.Marshal(marks)); err != nil {
 			return err
 		}
-		a.readMarks = marks
-		a.changed()
+		p.readMarks = marks
+		p.changed()
 		return nil
 	})
 }
 
 // MuteMessages keeps a person's messages off Home and out of the reminders, or ends that. They are not told.
-func (a *Prefs) MuteMessages(ctx context.Context, who string, mute bool) error {
+func (p *Prefs) MuteMessages(ctx context.Context, who string, mute bool) error {
 	how := view.Normal
 	if mute {
 		how = view.Quiet
 	}
-	return a.hear(ctx, how, func(v *view.View) (record.ID, error) {
+	return p.hear(ctx, how, func(v *view.View) (record.ID, error) {
 		with, err := view.FindMember(v.State, who)
 		return messages.ConversationThread(with.ID), err
 	})

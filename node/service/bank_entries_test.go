@@ -25,7 +25,7 @@ func TestCashLinesAreNumberedFromTheirSale(t *testing.T) {
 		x, _ := ana.state().Sales.Sales.Get(id)
 		ana.mustRun(sales.PaySale{Sale: id.String(), Amount: "2"})
 		ana.mustRun(banking.EnterBankLine{Other: view.SaleReference(x.Source), Amount: "2"})
-		keys, n := debts.WaitingForSale(ana.desk().State, id), bank.SaleNumber(id)
+		keys, n := debts.WaitingForSale(ana.view().State, id), bank.SaleNumber(id)
 		if len(keys) != 2 || keys[0].N != n || keys[1].N != n+1 {
 			t.Errorf("got the lines %+v, want the numbers %d and %d", keys, n, n+1)
 		}

@@ -76,7 +76,7 @@ func TestPassedBudgetCanBePaid(t *testing.T) {
 		Title: "A roof", Text: "It rains.", Effects: []string{"budget:Cleo,10 hour,the roof", "office:Cleo,treasurer"},
 	})
 	typed := id.String()
-	if todo := decide.AwaitingVote(cleo.desk()); len(todo) != 1 || todo[0].ID != id {
+	if todo := decide.AwaitingVote(cleo.view()); len(todo) != 1 || todo[0].ID != id {
 		t.Errorf("Cleo has %d to vote on", len(todo))
 	}
 	cleo.refused(decide.Vote{Proposal: typed, Option: "maybe"}, "choice/no-answer", "maybe")

@@ -18,7 +18,7 @@ func withChange(kind string, fields command.Values) decide.OpenProposal {
 
 func (p *person) effectsOf(cmd decide.OpenProposal) []proposal.Effect {
 	p.t.Helper()
-	terms, err := cmd.Terms(service.NewAuthor(p.desk()))
+	terms, err := cmd.Terms(service.NewAuthor(p.view()))
 	if err != nil {
 		p.t.Fatalf("%+v: %v", cmd, err)
 	}
@@ -75,7 +75,7 @@ func TestFormsOfferValidTargets(t *testing.T) {
 		"departed": {"cause": {"died"}}, "end-membership": {"cause": {"resigned"}},
 	}
 	for _, kind := range service.AllEffects.Kinds() {
-		form, _ := service.AllEffects.Form(ana.desk(), kind.Kind, nil)
+		form, _ := service.AllEffects.Form(ana.view(), kind.Kind, nil)
 		if form[0].Name != "who" {
 			continue
 		}
@@ -106,7 +106,7 @@ func FuzzEffect(f *testing.F) {
 	f.Add("storefront:name=a, b,shelf=yes,supplier=none,host=Ana")
 	f.Fuzz(func(t *testing.T, typed string) {
 		_, ana := found(t)
-		terms, err := decide.OpenProposal{Effects: []string{typed}}.Terms(service.NewAuthor(ana.desk()))
+		terms, err := decide.OpenProposal{Effects: []string{typed}}.Terms(service.NewAuthor(ana.view()))
 		if err == nil && (len(terms.Effects) != 1 || !strings.HasPrefix(typed+":", terms.Effects[0].Kind+":")) {
 			t.Errorf("%q was read as %+v", typed, terms.Effects)
 		}

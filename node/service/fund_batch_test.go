@@ -30,7 +30,7 @@ func TestBatchFileRowsGivePayerAmountAndNote(t *testing.T) {
 		{file: "name,amount,sum\nBo,1,2\n", code: "batch/column-twice"},
 		{file: "\n", code: "table/empty"},
 	} {
-		b, err := billOf(c.file).Body(ana.desk())
+		b, err := billOf(c.file).Body(ana.view())
 		if c.code != "" {
 			if !reason.Is(err, c.code) || b.Unit != "" { // the unit is chosen once the file has been read
 				t.Errorf("%q: got %v, want %s", c.file, err, c.code)
@@ -63,7 +63,7 @@ func FuzzBatchFile(f *testing.F) {
 
 func TestBatchErrorsAreListedByRow(t *testing.T) {
 	ana, _ := willow(t, "Bo", "Cy")
-	_, err := billOf("name,amount\nAna,1\nBo,1\nCy,1\nAna,1\n").Body(ana.desk())
+	_, err := billOf("name,amount\nAna,1\nBo,1\nCy,1\nAna,1\n").Body(ana.view())
 	rows := reason.Of(err).Args[0].List()
 	if len(rows) != 2 || rows[1].Reason().Code != "import/row" || rows[1].Reason().Args[0].Number() != 5 {
 		t.Errorf("got %v", err)

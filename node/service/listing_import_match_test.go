@@ -28,7 +28,7 @@ func TestImportMatchesPlausibly(t *testing.T) {
 		"[Onions] [Apples] [] [import/code-reused(2, 01, Apples, Onions)]":                   file("01,Onions,2\n02,Pears,3\n"),
 		"[] [] [{2 Apples title Apples Onions true}] []":                                     trusting,
 	} {
-		_, out, err := cmd.Plan(&command.Author{View: ana.desk(), Effects: service.AllEffects, Key: ana.key})
+		_, out, err := cmd.Plan(&command.Author{View: ana.view(), Effects: service.AllEffects, Key: ana.key})
 		if got := fmt.Sprint(out.New, out.Gone, out.Changes, out.Reused); err != nil || got != want {
 			t.Errorf("%s: got %s, %v, want %s", cmd.File, got, err, want)
 		}

@@ -96,7 +96,7 @@ func TestImportUpdatesMatchingListings(t *testing.T) {
 	_, ana := found(t)
 	take := func(cmd market.Import, want market.Imported, records int) {
 		t.Helper()
-		_, got, err := cmd.Plan(&command.Author{View: ana.desk(), Effects: service.AllEffects, Key: ana.key})
+		_, got, err := cmd.Plan(&command.Author{View: ana.view(), Effects: service.AllEffects, Key: ana.key})
 		same := slices.Equal(got.New, want.New) && slices.Equal(got.Changed, want.Changed) &&
 			slices.Equal(got.Same, want.Same) && slices.Equal(got.Gone, want.Gone) &&
 			slices.Equal(got.Foreign, want.Foreign) && len(got.Twice) == len(want.Twice)

@@ -18,7 +18,7 @@ func TestSameNamedComputersAreIdentifiedByKey(t *testing.T) {
 	_, ana := found(t)
 	ana.addDevice("phone")
 	ana.addDevice("phone")
-	keys := ana.desk().Me.Devices
+	keys := ana.view().Me.Devices
 	typed := func(want ...string) {
 		t.Helper()
 		for i, key := range keys {

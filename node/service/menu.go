@@ -12,8 +12,8 @@ import (
 	"coop/node/view"
 )
 
-// MenuSubject is the [view.Subject] of the parts that a co-op uses.
-var MenuSubject = view.Subject{
+// menuSubject is the [view.Subject] of the parts that a co-op uses.
+var menuSubject = view.Subject{
 	DescribeRecord: describeMenuRecord,
 	Notify:         notifyOfMenu,
 }

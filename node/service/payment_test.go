@@ -81,7 +81,7 @@ func TestPaymentsAndRefundsMoveBalances(t *testing.T) {
 
 	asked := cleo.mustRun(payments.Request{Who: "Bo", Amount: "3"})
 	cleo.refused(payments.Request{Who: "treasury", Amount: "3"}, "treasury/undecided")
-	if todo := payments.AwaitingAnswer(bo.desk()); len(todo) != 1 || todo[0].ID != asked {
+	if todo := payments.AwaitingAnswer(bo.view()); len(todo) != 1 || todo[0].ID != asked {
 		t.Errorf("Bo has %d to confirm", len(todo))
 	}
 	bo.mustRun(payments.Accept{Payment: asked.String()})

@@ -38,7 +38,7 @@ func (p *person) closes(id record.ID) {
 func (p *person) hasPollTasks(want ...string) {
 	p.t.Helper()
 	var got []string
-	v := p.desk()
+	v := p.view()
 	v.Cache = &view.Cache{}
 	for _, list := range service.Tasks(v) {
 		for _, task := range list.Tasks {
@@ -139,7 +139,7 @@ func TestAmendmentsAreAcceptedRefusedAndPromoted(t *testing.T) {
 		voter.mustRun(decide.Vote{Proposal: id.String(), Option: "consent", Revision: 2})
 	}
 	ana.mustRun(decide.CloseProposal{Proposal: id.String()}) // everyone has voted
-	if !bo.desk().Me.Holds("moderator") {
+	if !bo.view().Me.Holds("moderator") {
 		t.Error("the amended motion had no effect")
 	}
 }

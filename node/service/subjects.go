@@ -56,7 +56,7 @@ var Subjects = []view.Subject{
 	work.HoursSubject,
 	payments.AttachmentSubject,
 	people.HelperSubject,
-	MenuSubject,
+	menuSubject,
 	computer.HostingSubject,
 	decide.MeetingVoteSubject,
 	decide.BoardSubject,

@@ -194,8 +194,8 @@ func (w *town) commitAll() {
 	}
 }
 
-// desk returns the read view of p's node.
-func (p *person) desk() *view.View {
+// view returns the read view of p's node.
+func (p *person) view() *view.View {
 	v := &view.View{
 		Subjects: service.Subjects, Load: func(ref history.Ref) *record.Record { return p.held[ref] },
 		Coop: p.coop, State: p.coop.State(), Device: p.key.Public(), Now: p.now, Since: p.now.Add(-time.Hour), Joins: p.joinRequests,
@@ -213,7 +213,7 @@ func (p *person) desk() *view.View {
 // state returns the state that all computers share.
 func (w *town) state() *coop.State { return w.coop.State() }
 
-func (p *person) id() record.ID { return p.desk().Me.ID }
+func (p *person) id() record.ID { return p.view().Me.ID }
 
 // author returns the Author for p's computer.
 func (p *person) author() *command.Author {
@@ -222,7 +222,7 @@ func (p *person) author() *command.Author {
 		ref, _ := h.Find(id)
 		return h.At(ref).Time
 	}
-	return &command.Author{View: p.desk(), Effects: service.AllEffects, Key: p.key, Words: p.words, Held: held}
+	return &command.Author{View: p.view(), Effects: service.AllEffects, Key: p.key, Words: p.words, Held: held}
 }
 
 // tryRun signs the statements of a command, or returns why it is refused.

@@ -98,13 +98,13 @@ func unpack(dataDir *keys.DataDir, from io.Reader, root *record.Private) (held b
 	})
 }
 
-func restoreInto(a *photostore.Store) func(b []byte, own bool) error {
+func restoreInto(s *photostore.Store) func(b []byte, own bool) error {
 	return func(b []byte, own bool) error {
 		if own {
-			_, err := a.Add(b)
+			_, err := s.Add(b)
 			return err
 		}
-		return a.Keep(b)
+		return s.Keep(b)
 	}
 }
 

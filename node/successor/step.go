@@ -47,7 +47,7 @@ func (t task) Records(a *command.Author) ([]command.Unsigned, error) {
 // is left. It does nothing without a plan or before the node has joined. Calls for
 // one node must not overlap.
 func Step(ctx context.Context, n *node.Node) ([]Item, error) {
-	p, err := load(n.Past)
+	p, err := load(n.Archive)
 	if p == nil {
 		return nil, err
 	}
@@ -66,9 +66,9 @@ func Step(ctx context.Context, n *node.Node) ([]Item, error) {
 	}
 	switch {
 	case finished && len(p.Lost) == 0:
-		return nil, os.Remove(planPath(n.Past))
+		return nil, os.Remove(planPath(n.Archive))
 	case done != len(p.Done) || !reflect.DeepEqual(waiting, p.Waiting):
-		err = p.Save(n.Past)
+		err = p.Save(n.Archive)
 	}
 	return p.items(), err
 }

@@ -12,7 +12,7 @@ type Check struct {
 	Says  *Localized `json:"says"`
 }
 
-// The values of [api.Check.State].
+// The values of [Check.State].
 const (
 	CheckWell    = "well"
 	CheckIll     = "ill"

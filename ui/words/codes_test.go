@@ -24,27 +24,27 @@ import (
 // written there, and the value is every code that the expression can produce.
 var built = map[string][]string{
 	"cmd/coop/internal/cli/errors.go e.Code": {}, // rebuilds a reason that was created elsewhere
-	"crdt/coop/reseat_rules4.go code":        {"reseat/few-signed", "reseat/few-signed-then"},
+	"crdt/coop/forced_change_rules4.go code": {"reseat/few-signed", "reseat/few-signed-then"},
 	"crdt/rules/member/state.go of":          {"coop/name", "member/name", "device/name"},
 	"crdt/rules/proposal/effect.go code": {
 		"amount/out-of-range", "effect/card-size", "effect/days", "effect/parts", "effect/people", "effect/text-length",
 		"proposal/title-length", "vote/reason-length",
 	},
-	"node/desk/explain.go code":               with(notable, ""),
-	`node/desk/explain.go code + "-noted"`:    with(notable, "-noted"),
-	"node/desk/explain.go kind":               with(troubleKinds, ""),
-	`node/desk/explain.go kind + "-means"`:    with(troubleKinds, "-means"),
-	`node/desk/explain.go kind + "-do"`:       with(troubleKinds, "-do"),
-	`node/desk/find.go what + "/none"`:        with(append(either, found...), "/none"),
-	`node/desk/find.go what + "/several"`:     with(append(either, found...), "/several"),
-	`node/desk/find.go what + "/short-id"`:    with(found, "/short-id"),
-	"node/desk/names.go code":                 {"gone/left", "gone/expelled"},
-	`node/desk/names.go code + "-owing"`:      {"gone/left-owing", "gone/expelled-owing"},
-	`node/desk/tellers.go code + "connected"`: with([]string{"teller/", "teller/has-it-"}, "connected"),
-	`node/desk/tellers.go code + "reached"`:   with([]string{"teller/", "teller/has-it-"}, "reached"),
-	`node/desk/tellers.go code + "wrote"`:     with([]string{"teller/", "teller/has-it-"}, "wrote"),
-	"node/desk/due.go code":                   {"due/accept", "due/pay"},
-	"node/desk/news.go code": {
+	"node/service/explain.go code":                       with(notable, ""),
+	`node/service/explain.go code + "-noted"`:            with(notable, "-noted"),
+	"node/service/explain.go kind":                       with(troubleKinds, ""),
+	`node/service/explain.go kind + "-means"`:            with(troubleKinds, "-means"),
+	`node/service/explain.go kind + "-do"`:               with(troubleKinds, "-do"),
+	`node/view/find.go what + "/none"`:                   with(append(either, found...), "/none"),
+	`node/view/find.go what + "/several"`:                with(append(either, found...), "/several"),
+	`node/view/find.go what + "/short-id"`:               with(found, "/short-id"),
+	"node/view/names.go code":                            {"gone/left", "gone/expelled"},
+	`node/view/names.go code + "-owing"`:                 {"gone/left-owing", "gone/expelled-owing"},
+	`node/service/tellers/tellers.go code + "connected"`: with([]string{"teller/", "teller/has-it-"}, "connected"),
+	`node/service/tellers/tellers.go code + "reached"`:   with([]string{"teller/", "teller/has-it-"}, "reached"),
+	`node/service/tellers/tellers.go code + "wrote"`:     with([]string{"teller/", "teller/has-it-"}, "wrote"),
+	"node/service/due.go code":                           {"due/accept", "due/pay"},
+	"node/view/notification.go code": {
 		"news/offers", "news/needs", "news/passed", "news/rejected", "news/withdrawn", "news/may-pay",
 	},
 	"node/format/pricelist/bnn.go code": {"supplier/bnn-partial", "supplier/bnn-no-end"},
@@ -52,7 +52,7 @@ var built = map[string][]string{
 		"supplier/bnn-deposits", "supplier/bnn-specials", "supplier/case-weight", "supplier/hidden-rows",
 		"supplier/more-doubts", "supplier/one-kilogram", "supplier/rounded", "supplier/sold-out",
 	},
-	"node/rollback/vigil.go code": {
+	"node/rollback/rollback.go code": {
 		"home/moved", "home/records-gone", "home/put-back", "home/unasked", "home/copy-signed",
 	},
 }

@@ -32,7 +32,7 @@ func TestStoredSlicesAreNotComparedWithNil(t *testing.T) {
 	}
 	// These are fields of requests that merely share a name with a stored one.
 	requests := map[string]bool{
-		"node/wish/meeting.go Present": true, "node/wish/meeting_vote_named.go Votes": true, "ui/api/client.go Body": true,
+		"node/service/decide/meeting_commands.go Present": true, "node/service/decide/meeting_vote_named.go Votes": true, "ui/api/client.go Body": true,
 		"crdt/rules/listing/columns.go Roles": true, "crdt/rules/listing/refine.go Roles": true,
 	}
 	for _, f := range files {

@@ -71,10 +71,10 @@ func (d *DryRun) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	defer d.mu.Unlock()
 	*d.reading = Reading{}
-	if statements, err := d.read(command, r); err != nil {
+	if records, err := d.read(command, r); err != nil {
 		d.reading.Refusal = reason.Of(err).Code
 	} else {
-		for _, s := range statements {
+		for _, s := range records {
 			d.reading.Records += fmt.Sprintf("%s:%.6x ", s.Kind, sha256.Sum256(s.Body))
 		}
 	}

@@ -37,7 +37,7 @@ type side struct {
 
 // readSide applies what the user typed to the side of the line k, which is zero for a new line. A category without
 // a counter-account means the treasury.
-func readSide(a *command.Author, k bank.Key, s side, other string, w EntryPurpose) (_ side, err error) {
+func readSide(a *command.Author, k bank.Key, s side, other string, cmd EntryPurpose) (_ side, err error) {
 	people, l := a.State.People, a.State.Ledger
 	account, _ := l.Owners.Get(k.Account)
 	owed, err := debts.FindDebts(a.State, other)
@@ -47,28 +47,28 @@ func readSide(a *command.Author, k bank.Key, s side, other string, w EntryPurpos
 	was := s
 	if payee, ok := debts.FindPayee(a.State, other); ok { // what it pays has its category already
 		other = payee
-		w.Categories = nil
+		cmd.Categories = nil
 		s.purpose.Split = nil
 	}
 	if _, ok := view.ReferencedSale(a.State, statement.Line{Reference: other}); ok {
-		w.Sale, other = other, ""
+		cmd.Sale, other = other, ""
 	}
 	named := strings.TrimSpace(other) != ""
-	if w.Sale != "" {
-		if s, err = saleSide(a, k, s, w.Sale); err != nil {
+	if cmd.Sale != "" {
+		if s, err = saleSide(a, k, s, cmd.Sale); err != nil {
 			return s, err
 		}
 	} else if named {
-		w = keepForMember(a, k, was, other, w)
-		if s.Version, err = readOther(a, k, account.Unit, other, w.Returned); err != nil {
+		cmd = keepForMember(a, k, was, other, cmd)
+		if s.Version, err = readOther(a, k, account.Unit, other, cmd.Returned); err != nil {
 			return s, err
 		}
 		s.purpose.Shares = ""
 		s.purpose.Returns = record.ID{}
 		s.purpose.Sale = record.ID{}
 	}
-	if w.Categories != nil {
-		s.purpose.Split, err = tax.ChangeSplit(a, s.purpose.Split, *w.Categories, account.Unit, k.Magnitude())
+	if cmd.Categories != nil {
+		s.purpose.Split, err = tax.ChangeSplit(a, s.purpose.Split, *cmd.Categories, account.Unit, k.Magnitude())
 		if err != nil {
 			return s, err
 		}
@@ -85,10 +85,10 @@ func readSide(a *command.Author, k bank.Key, s side, other string, w EntryPurpos
 	if err := debts.CheckCategoryAllowed(a.State, k, s.Other); err != nil && len(s.purpose.Split) > 0 {
 		return s, err
 	}
-	if w.Shares != "" {
-		s.purpose.Shares = strings.ToLower(strings.TrimSpace(w.Shares))
+	if cmd.Shares != "" {
+		s.purpose.Shares = strings.ToLower(strings.TrimSpace(cmd.Shares))
 	}
-	if w.Returned && l.KindOf(s.Other) != ledger.OwnerSupplier && l.KindOf(s.Other) != ledger.OwnerPay {
+	if cmd.Returned && l.KindOf(s.Other) != ledger.OwnerSupplier && l.KindOf(s.Other) != ledger.OwnerPay {
 		if s.purpose.Returns, err = findReturned(a, k, s.Other); err != nil {
 			return s, err
 		}
@@ -99,19 +99,19 @@ func readSide(a *command.Author, k bank.Key, s side, other string, w EntryPurpos
 
 // keepForMember completes w, so that a purchase of shares or a returned debit stays one when it moves to another
 // member. Naming the same member again makes it an ordinary top-up or payout.
-func keepForMember(a *command.Author, k bank.Key, was side, other string, w EntryPurpose) EntryPurpose {
+func keepForMember(a *command.Author, k bank.Key, was side, other string, cmd EntryPurpose) EntryPurpose {
 	id, _ := view.FindAccount(a.State, other)
 	m, ok := a.State.People.Members.Get(id)
-	if !ok || id == was.Other || w.Shares != "" || w.Returned {
-		return w
+	if !ok || id == was.Other || cmd.Shares != "" || cmd.Returned {
+		return cmd
 	}
 	if m.Full() {
-		w.Shares = was.purpose.Shares
+		cmd.Shares = was.purpose.Shares
 	}
 	if was.purpose.Returns != (record.ID{}) {
-		_, w.Returned = a.State.Bank.Returnable(k, id)
+		_, cmd.Returned = a.State.Bank.Returnable(k, id)
 	}
-	return w
+	return cmd
 }
 
 // readPays returns the debts that the line k names once its side changes from was to s. The user chose debts.
@@ -140,9 +140,9 @@ func readOther(a *command.Author, k bank.Key, unit, typed string, returned bool)
 
 // BookLine signs one line, after the document with its description and receipts.
 func BookLine(
-	a *command.Author, account record.ID, line bank.LineBody, p bank.Purpose, w payments.Attached,
+	a *command.Author, account record.ID, line bank.LineBody, p bank.Purpose, cmd payments.Attached,
 ) ([]command.Unsigned, error) {
-	return payments.WithAttached(a, w, p.Document, bank.KindBook, func(doc record.ID) any {
+	return payments.WithAttached(a, cmd, p.Document, bank.KindBook, func(doc record.ID) any {
 		b := bank.BookBody{Account: account}
 		p.Document = doc
 		b.Add(line, p)

@@ -95,11 +95,11 @@ func billClientsTasks(v *view.View) (list view.TaskList) {
 func needsBilling(v *view.View, c client.Client, through bank.Day) bool {
 	items := slices.Collect(v.State.Hours.Unbilled.Between(c.ID, 1, through))
 	if len(items) > 0 && !slices.ContainsFunc(items, func(item hours.Item) bool { return item.Minutes < 0 }) {
-		if _, last := MonthAround(items[0].Day); last < through && len(DraftInvoice(v, c, last).Lines) > 0 {
+		if _, last := MonthAround(items[0].Day); last < through && len(draftInvoice(v, c, last).Lines) > 0 {
 			return true
 		}
 	}
-	x := DraftInvoice(v, c, through)
+	x := draftInvoice(v, c, through)
 	return isDue(v, x) && !isIdle(v, x)
 }
 

@@ -164,9 +164,9 @@ func billsAgain(v *view.View, later invoice.Invoice, cancelled record.ID) bool {
 		slices.ContainsFunc(b.Months, func(m bank.Day) bool { return slices.Contains(was.Months, m) })
 }
 
-// RepeatedBy returns the cancelled invoice of x that an extra invoice takes the place of, because it has all its
+// repeatedBy returns the cancelled invoice of x that an extra invoice takes the place of, because it has all its
 // descriptions and quantities, and its total or period. That is a guess, so the warning says what becomes of it.
-func RepeatedBy(v *view.View, x InvoiceDraft, extra invoice.Bill) (ids []record.ID, warning *reason.Reason) {
+func repeatedBy(v *view.View, x InvoiceDraft, extra invoice.Bill) (ids []record.ID, warning *reason.Reason) {
 	isMissing := func(l invoice.Line) bool {
 		same := func(o invoice.Line) bool { return text.Same(o.Text, l.Text) && o.Quantity == l.Quantity }
 		return !slices.ContainsFunc(extra.Lines, same)

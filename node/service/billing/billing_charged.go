@@ -22,9 +22,9 @@ type ChargedTime struct {
 	Minutes int64
 }
 
-// TakenBack divides the time that an item takes back among the invoices that still have it, the latest first.
+// takenBack divides the time that an item takes back among the invoices that still have it, the latest first.
 // An entry is on several if it was lengthened after it was billed.
-func TakenBack(v *view.View, client record.ID, item hours.Item) (parts []ChargedTime) {
+func takenBack(v *view.View, client record.ID, item hours.Item) (parts []ChargedTime) {
 	if item.Minutes >= 0 {
 		return nil
 	}

@@ -111,9 +111,9 @@ func (cmd IssueInvoice) Prepare(v *view.View) (p PreparedInvoice, err error) {
 		}
 		later = append(later, e.ID)
 	}
-	x := DraftInvoice(v, c, through, later...)
+	x := draftInvoice(v, c, through, later...)
 	if until, err := command.ReadDayOr(cmd.Until, through); err == nil && (cmd.Extra || cmd.Until != "") {
-		x = PriceDraft(v, x, min(until, through))
+		x = priceDraft(v, x, min(until, through))
 	}
 	if cmd.Extra {
 		x.Lines = nil
@@ -129,8 +129,8 @@ func (cmd IssueInvoice) Prepare(v *view.View) (p PreparedInvoice, err error) {
 	}
 	p, err = cmd.prepare(&command.Author{View: v}, x)
 	if cmd.Extra {
-		whole := DraftInvoice(v, c, max(through, p.Body.Bill.Last)) // a deposit is for later work
-		ids, warning := RepeatedBy(v, whole, p.Body.Bill)
+		whole := draftInvoice(v, c, max(through, p.Body.Bill.Last)) // a deposit is for later work
+		ids, warning := repeatedBy(v, whole, p.Body.Bill)
 		p.Body.Bill.Replaces = ids
 		if warning != nil {
 			p.Draft.Doubts = append(p.Draft.Doubts, warning)
@@ -153,8 +153,8 @@ func (cmd IssueInvoice) checkLineCount() error {
 	return nil
 }
 
-func (w InvoiceLine) isOmitted() bool {
-	n, _, err := readBilledQuantity(w.Quantity)
+func (cmd InvoiceLine) isOmitted() bool {
+	n, _, err := readBilledQuantity(cmd.Quantity)
 	return n == 0 && err == nil
 }
 
@@ -297,14 +297,14 @@ func (cmd IssueInvoice) readDays(x InvoiceDraft, body *invoice.IssueBody) error 
 }
 
 // read returns the line, with the defaults of a draft.
-func (w InvoiceLine) read(a *command.Author, x InvoiceDraft) (l invoice.Line, err error) {
-	if l.Quantity, l.Time, err = readBilledQuantity(w.Quantity); err != nil {
+func (cmd InvoiceLine) read(a *command.Author, x InvoiceDraft) (l invoice.Line, err error) {
+	if l.Quantity, l.Time, err = readBilledQuantity(cmd.Quantity); err != nil {
 		return l, err
 	}
 	var errs [5]error
-	l.First, errs[0] = command.ReadDayOr(w.From, 0)
-	l.Last, errs[1] = command.ReadDayOr(w.Until, l.First)
-	usual := UsualLine(a.View, x, text.Line(w.Text), cmp.Or(l.Last, x.DayOfPrice(text.Line(w.Text))))
+	l.First, errs[0] = command.ReadDayOr(cmd.From, 0)
+	l.Last, errs[1] = command.ReadDayOr(cmd.Until, l.First)
+	usual := UsualLine(a.View, x, text.Line(cmd.Text), cmp.Or(l.Last, x.DayOfPrice(text.Line(cmd.Text))))
 	l.Text = usual.Text
 	l.Price = usual.Price
 	l.Fine = usual.Fine
@@ -314,13 +314,13 @@ func (w InvoiceLine) read(a *command.Author, x InvoiceDraft) (l invoice.Line, er
 		l.Price = cmp.Or(l.Price, x.Client.RateOn(cmp.Or(l.First, x.Through)))
 	}
 	switch {
-	case strings.TrimSpace(w.Price) != "":
-		l.Price, l.Fine, errs[2] = readUnitPrice(a, w.Price, x.Client.Unit)
+	case strings.TrimSpace(cmd.Price) != "":
+		l.Price, l.Fine, errs[2] = readUnitPrice(a, cmd.Price, x.Client.Unit)
 	case l.Price == 0:
-		return l, reason.New("billing/no-price", x.Client.ID, cmp.Or(l.Text, w.Quantity))
+		return l, reason.New("billing/no-price", x.Client.ID, cmp.Or(l.Text, cmd.Quantity))
 	}
-	if strings.TrimSpace(w.Tax) != "" {
-		l.Rate, errs[3] = accounts.FindTaxRate(a.State, w.Tax)
+	if strings.TrimSpace(cmd.Tax) != "" {
+		l.Rate, errs[3] = accounts.FindTaxRate(a.State, cmd.Tax)
 	}
 	if l.Quantity > 0 && l.Price > 0 { // a deduction repeats what was charged before
 		l.UsualPrice, l.UsualRate = l.Price == usual.Price && l.Fine == usual.Fine, l.Rate == usual.Rate

@@ -141,7 +141,7 @@ func uncredited(a *command.Author, v invoice.Invoice) (byRate map[int64]int64, s
 // invoiceReducedBy returns the invoice that billed the hours which a draft takes back, if it has that much left.
 func invoiceReducedBy(a *command.Author, x InvoiceDraft, amount int64) record.ID {
 	for _, item := range x.Hours {
-		for _, part := range TakenBack(a.View, x.Client.ID, item) {
+		for _, part := range takenBack(a.View, x.Client.ID, item) {
 			if _, rest := uncredited(a, part.Invoice); rest >= amount {
 				return part.Invoice.ID
 			}
@@ -154,7 +154,7 @@ func invoiceReducedBy(a *command.Author, x InvoiceDraft, amount int64) record.ID
 // credited with money that they never paid.
 func writeOffProblem(a *command.Author, x InvoiceDraft) *reason.Reason {
 	for _, item := range x.Hours {
-		for _, part := range TakenBack(a.View, x.Client.ID, item) {
+		for _, part := range takenBack(a.View, x.Client.ID, item) {
 			for credit := range a.State.Invoices.CreditsOf(part.Invoice.ID) {
 				if b, _ := a.State.Invoices.Bills.Get(credit.ID); b.WritesOff() && part.Line.Price != 0 {
 					return reason.New("billing/written-off", part.Invoice.Number)

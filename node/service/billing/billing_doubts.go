@@ -66,7 +66,7 @@ func doubtCorrection(v *view.View, x InvoiceDraft, item hours.Item) *reason.Reas
 	if e, _ := v.State.Hours.Entries.Get(item.Entry); e.Version == 0 && item.Minutes > 0 {
 		return nil
 	}
-	for _, part := range TakenBack(v, x.Client.ID, item) {
+	for _, part := range takenBack(v, x.Client.ID, item) {
 		if why := doubtCharge(v, x, item, part.Invoice, part.Line); why != nil {
 			return why
 		}
@@ -85,7 +85,7 @@ func doubtRemovedCount(v *view.View, x InvoiceDraft, item hours.Item) *reason.Re
 	if e.Status.Active() && v.State.Hours.PurposeOf(e).Client == x.Client.ID {
 		return nil
 	}
-	for _, part := range TakenBack(v, x.Client.ID, item) {
+	for _, part := range takenBack(v, x.Client.ID, item) {
 		if rate := billedRate(v, part.Invoice, item); isCounted(rate) && part.Invoice.Number != "" {
 			return reason.New(codeRemovedCount, item.Day.String(), rate.Text, part.Invoice.Number)
 		}
@@ -207,7 +207,7 @@ func FeeWarning(v *view.View, client record.ID) *reason.Reason {
 	c, _ := v.State.Clients.Clients.Get(client)
 	archived := c.Archived
 	c.Archived = false
-	switch months := DraftInvoice(v, c, v.Today()).Months; {
+	switch months := draftInvoice(v, c, v.Today()).Months; {
 	case len(months) == 0:
 		return nil
 	case archived:

@@ -40,7 +40,7 @@ type InvoiceDraft struct {
 
 	cancelledTotal int64
 	countedThrough bank.Day                    // the last day that earlier invoices cover, with prices by quantity
-	pricedOn       bank.Day                    // see [PriceDraft]
+	pricedOn       bank.Day                    // see [priceDraft]
 	rates          map[record.ID]invoice.Price // by entry; see [furtherRate]
 	returned       map[record.ID]bool          // the entries that the cancelled invoices had
 }
@@ -75,8 +75,8 @@ func TaxRateOn(v *view.View, day bank.Day, choice category.Code) int64 {
 	return tax.Rates[0]
 }
 
-// DraftInvoice drafts a client's invoice for the work up to a day. The entries in later wait for another invoice.
-func DraftInvoice(v *view.View, c client.Client, through bank.Day, later ...record.ID) InvoiceDraft {
+// draftInvoice drafts a client's invoice for the work up to a day. The entries in later wait for another invoice.
+func draftInvoice(v *view.View, c client.Client, through bank.Day, later ...record.ID) InvoiceDraft {
 	x := InvoiceDraft{Client: c, Through: through, After: v.State.Invoices.LatestBill(c.ID)}
 	x.Terms, _ = v.State.Invoices.Terms.Get(c.ID)
 	x.rates, x.returned = map[record.ID]invoice.Price{}, map[record.ID]bool{}
@@ -104,11 +104,11 @@ func DraftInvoice(v *view.View, c client.Client, through bank.Day, later ...reco
 	draftFees(v, &x)
 	x.Lines = append(x.Lines, x.Typed...)
 	x.doubt(doubtTax(v, x), doubtDeposit(v, x), doubtRetainer(v, x))
-	if x = PriceDraft(v, x, through); len(x.Counted) > 0 && len(x.Cancelled) == 0 {
+	if x = priceDraft(v, x, through); len(x.Counted) > 0 && len(x.Cancelled) == 0 {
 		x.countedThrough = countedThrough(v, x)
 	}
 	if first, last, ok := x.WorkedMonths(); ok && len(x.Counted) > 0 {
-		if x = PriceDraft(v, x, last); !slices.Equal(x.Counted, PriceDraft(v, x, first).Counted) {
+		if x = priceDraft(v, x, last); !slices.Equal(x.Counted, priceDraft(v, x, first).Counted) {
 			x.doubt(reason.New("billing/price-changed"))
 		}
 	}
@@ -136,8 +136,8 @@ func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
 	return first, min(last, x.Through), true
 }
 
-// PriceDraft returns x with the prices by quantity and the further hourly rates of a day.
-func PriceDraft(v *view.View, x InvoiceDraft, day bank.Day) InvoiceDraft {
+// priceDraft returns x with the prices by quantity and the further hourly rates of a day.
+func priceDraft(v *view.View, x InvoiceDraft, day bank.Day) InvoiceDraft {
 	x.pricedOn = day
 	x.Hourly = nil
 	x.Counted = nil
@@ -195,7 +195,7 @@ func draftFees(v *view.View, x *InvoiceDraft) {
 // InvoiceDrafts returns the drafts that have anything to bill, by the client's name.
 func InvoiceDrafts(v *view.View, through bank.Day) (all []InvoiceDraft) {
 	for _, c := range work.Clients(v) {
-		if x := DraftInvoice(v, c, through); isDue(v, x) {
+		if x := draftInvoice(v, c, through); isDue(v, x) {
 			all = append(all, x)
 		}
 	}

@@ -35,7 +35,7 @@ func settledTime(v *view.View, x InvoiceDraft) map[record.ID]int64 {
 		if item.Minutes >= 0 || x.hasRetainer(item.Day) {
 			continue
 		}
-		for _, part := range TakenBack(v, x.Client.ID, item) {
+		for _, part := range takenBack(v, x.Client.ID, item) {
 			if part.Line.Price == 0 {
 				settled[item.Entry] += part.Minutes
 			}
@@ -107,7 +107,7 @@ func agreedOnFormerDay(v *view.View, x InvoiceDraft, item hours.Item) invoice.Li
 		if o.Entry != item.Entry {
 			continue
 		}
-		for _, part := range TakenBack(v, x.Client.ID, o) {
+		for _, part := range takenBack(v, x.Client.ID, o) {
 			if part.Line.Price != cmp.Or(billedRate(v, part.Invoice, o).Amount, x.Client.RateOn(o.Day)) {
 				return inCurrentTerms(v, part.Invoice, part.Line)
 			}
@@ -118,7 +118,7 @@ func agreedOnFormerDay(v *view.View, x InvoiceDraft, item hours.Item) invoice.Li
 
 // draftReduction adds lines like l for the time that an item takes back, as far as it was charged.
 func draftReduction(v *view.View, x *InvoiceDraft, item hours.Item, l invoice.Line) {
-	for _, part := range TakenBack(v, x.Client.ID, item) {
+	for _, part := range takenBack(v, x.Client.ID, item) {
 		if was := inCurrentTerms(v, part.Invoice, part.Line); was.Price != 0 {
 			l.Quantity = -min(part.Minutes, was.Quantity)
 			l.Price = was.Price

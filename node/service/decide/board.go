@@ -45,8 +45,8 @@ func Boards(v *view.View) (all []member.Board) {
 	return all
 }
 
-// SeatRoles returns the roles that stand for seats on boards.
-func SeatRoles(v *view.View) (roles []string) {
+// seatRoles returns the roles that stand for seats on boards.
+func seatRoles(v *view.View) (roles []string) {
 	for _, b := range v.State.People.Boards.All() {
 		for _, g := range b.Seats {
 			roles = append(roles, g.Role)

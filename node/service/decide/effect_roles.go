@@ -11,8 +11,8 @@ import (
 	"coop/node/view"
 )
 
-// OfferedOffices returns the built-in roles for which the co-op has a use.
-func OfferedOffices(v *view.View) []string {
+// offeredOffices returns the built-in roles for which the co-op has a use.
+func offeredOffices(v *view.View) []string {
 	return slices.DeleteFunc(member.OfficesIn(v.State.People.Rules), func(role string) bool {
 		return role == member.Planner && !v.UsesClients()
 	})
@@ -43,7 +43,7 @@ func OfficeField() command.Field {
 				member.Scrutineer: reason.New("form/office-scrutineer"),
 				member.Planner:    reason.New("form/office-planner"),
 			}
-			for _, office := range OfferedOffices(v) {
+			for _, office := range offeredOffices(v) {
 				choices = append(choices, command.Choice{Value: office, Label: labels[office]})
 			}
 			return append(choices, seatRoleChoices(v)...)
@@ -54,7 +54,7 @@ func OfficeField() command.Field {
 			e.Name = RoleName(v.Get("office"))
 			builtIn := member.OfficesIn(member.Rules)
 			if slices.Contains(builtIn, e.Name) || a.State.People.Holders(e.Name) != nil ||
-				slices.Contains(SeatRoles(a.View), e.Name) {
+				slices.Contains(seatRoles(a.View), e.Name) {
 				return nil
 			}
 			// The rules allow any name, but a typo must not create a role. An election does.

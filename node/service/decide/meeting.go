@@ -258,9 +258,9 @@ func notifyOfMeeting(r *view.Notifier, n view.Notification, kind string, ref his
 	}
 }
 
-// FindAttendees is [view.FindMember] for a long list, in time that grows only with its length and the membership. It
+// findAttendees is [view.FindMember] for a long list, in time that grows only with its length and the membership. It
 // returns the IDs in the order of the list.
-func FindAttendees(s *coop.State, list []string) (ids []record.ID, err error) {
+func findAttendees(s *coop.State, list []string) (ids []record.ID, err error) {
 	byName, byID := map[string][]member.Member{}, map[string][]member.Member{}
 	for id, m := range s.People.Members.All() {
 		for _, name := range m.Names() {

@@ -152,7 +152,7 @@ func (cmd SignMinutes) present(a *command.Author, m meeting.Meeting) ([]record.I
 	if cmd.Present == nil {
 		return PresentAt(a.View, m), nil
 	}
-	ids, err := FindAttendees(a.State, cmd.Present)
+	ids, err := findAttendees(a.State, cmd.Present)
 	return record.SortIDs(ids), err
 }
 

@@ -136,7 +136,7 @@ func (cmd PostponeItem) Records(a *command.Author) (all []command.Unsigned, err 
 		return nil, err
 	}
 	lastUntilMeeting(a, &t)
-	carried := CarriedText(a.View, &a.State.Acts, p) // amendments that nobody has recorded yet
+	carried := carriedText(a.View, &a.State.Acts, p) // amendments that nobody has recorded yet
 	if carried.Conflict && FloorTextOf(a.View, &a.State.Acts, p).Conflict {
 		return nil, reason.New("room/amendment-conflict")
 	}
@@ -151,7 +151,7 @@ func moveAmendments(
 	a *command.Author, p proposal.Proposal, moved proposal.Terms, text string,
 ) (drops, openings []command.Unsigned, err error) {
 	var motion record.ID
-	for id, proposed := range UndecidedAmendments(a.View, p, text) {
+	for id, proposed := range undecidedAmendments(a.View, p, text) {
 		if a.State.Proposals.AwaitsMeeting(id) {
 			drops = append(drops, command.FieldRecord(proposal.KindDrop, proposal.ItemBody{Poll: id})...)
 		}

@@ -20,8 +20,8 @@ const (
 	OutcomeDropped = "dropped"
 )
 
-// OutcomeStates lists the states of an outcome.
-var OutcomeStates = []string{OutcomePlanned, OutcomeStarted, OutcomeDone, OutcomeDropped}
+// outcomeStates lists the states of an outcome.
+var outcomeStates = []string{OutcomePlanned, OutcomeStarted, OutcomeDone, OutcomeDropped}
 
 const (
 	maxOutcomeReports = 20   // reports that are shown for one decision
@@ -91,7 +91,7 @@ func outcomeReport(v *view.View, doc coop.Document, by record.ID) OutcomeReport 
 		ID: doc.ID, By: by, Created: time.UnixMilli(doc.Created), Text: value.Text("text"), State: OutcomePlanned,
 		Progress: int(min(max(value.Int("progress"), 0), 100)),
 	}
-	if slices.Contains(OutcomeStates, value.Text("state")) {
+	if slices.Contains(outcomeStates, value.Text("state")) {
 		r.State = value.Text("state")
 	}
 	if _, err := time.Parse(time.DateOnly, value.Text("review")); err == nil {

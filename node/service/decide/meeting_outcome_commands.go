@@ -61,7 +61,7 @@ func (cmd ReportOutcome) after(r OutcomeReport, now time.Time) (OutcomeReport, e
 			r.State = OutcomePlanned
 		}
 	}
-	if r.State = cmp.Or(cmd.State, r.State); !slices.Contains(OutcomeStates, r.State) {
+	if r.State = cmp.Or(cmd.State, r.State); !slices.Contains(outcomeStates, r.State) {
 		return r, reason.New("outcome/state", cmd.State)
 	}
 	if r.State == OutcomeDone {

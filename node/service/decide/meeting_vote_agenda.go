@@ -53,7 +53,7 @@ func putToMeeting(
 	if d, byBoard := proposal.DelegationOf(p.Effects); byBoard {
 		t.Effects = []proposal.Effect{proposal.NewEffect(proposal.EffectByBoard, d)}
 	}
-	amendment = Rebased(a.View, p, amendment)
+	amendment = rebased(a.View, p, amendment)
 	t.Title, t.Rule, t.ClosesAt = title, proposal.RuleFor(t.Effects), p.ClosesAt
 	t.Amends = uint32(min(max(amendment.Base, 1), int64(poll.Revision)))
 	return OpenWithText(a, t, amendment.Text)

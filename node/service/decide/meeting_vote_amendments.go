@@ -33,11 +33,11 @@ func FloorTextOf(v *view.View, state *coop.Acts, p proposal.Proposal) (t FloorTe
 		proposal.Notice(state.People, p.Effects) > 0 {
 		return t
 	}
-	return CarriedText(v, state, p)
+	return carriedText(v, state, p)
 }
 
-// CarriedText is like [FloorTextOf], also for a motion that its meeting can no longer amend.
-func CarriedText(v *view.View, state *coop.Acts, p proposal.Proposal) (t FloorText) {
+// carriedText is like [FloorTextOf], also for a motion that its meeting can no longer amend.
+func carriedText(v *view.View, state *coop.Acts, p proposal.Proposal) (t FloorText) {
 	votes := amendmentVotes(v, state, p)
 	if votes == nil {
 		return t
@@ -148,9 +148,9 @@ func amendedSince(v *view.View, motion proposal.Poll, id record.ID) bool {
 	})
 }
 
-// UndecidedAmendments iterates over the votes on amendments that a motion takes along to another meeting, each with
+// undecidedAmendments iterates over the votes on amendments that a motion takes along to another meeting, each with
 // what it makes of the text that the motion has there. An empty text stands for the present one.
-func UndecidedAmendments(v *view.View, p proposal.Proposal, text string) iter.Seq2[record.ID, string] {
+func undecidedAmendments(v *view.View, p proposal.Proposal, text string) iter.Seq2[record.ID, string] {
 	s := v.State.Proposals
 	current, _ := view.TextOf(v.Coop, p)
 	return func(yield func(record.ID, string) bool) {

@@ -33,20 +33,20 @@ type BoardVotes struct {
 }
 
 // named returns the votes to sign. Without any in w, they are those that the other officer has signed.
-func (w BoardVotes) named(
+func (cmd BoardVotes) named(
 	a *command.Author, poll proposal.Poll, item proposal.Item,
 ) (all []proposal.NamedVote, err error) {
 	switch id, votes := VotesToConfirm(item, a.Me.ID); {
-	case len(w.Papers) > 0 && len(w.Votes) > 0:
+	case len(cmd.Papers) > 0 && len(cmd.Votes) > 0:
 		return nil, reason.New("board/papers")
-	case len(w.Papers) > 0:
-		return newBallotReader(a, poll).BoardPapers(w.Papers)
-	case w.Confirm != "" && !parse.MatchesID(id, w.Confirm):
+	case len(cmd.Papers) > 0:
+		return newBallotReader(a, poll).BoardPapers(cmd.Papers)
+	case cmd.Confirm != "" && !parse.MatchesID(id, cmd.Confirm):
 		return nil, reason.New("room/not-waiting")
-	case w.Votes == nil:
+	case cmd.Votes == nil:
 		return votes, checkAgainstOwnBallots(a, poll, votes)
 	}
-	for _, v := range w.Votes {
+	for _, v := range cmd.Votes {
 		m, unknown := view.FindMember(a.State, v.Director)
 		marks, err := newBallotReader(a, poll).Marks(v.Choices)
 		if err := cmp.Or(unknown, err, checkSeated(a, poll.ID, m.ID)); err != nil {
@@ -78,10 +78,10 @@ func checkSeated(a *command.Author, item, person record.ID) error {
 }
 
 // casting returns the casting vote to sign with the votes. A tie needs one, because a board's rejection is final.
-func (w BoardVotes) casting(a *command.Author, p proposal.Proposal, votes []proposal.NamedVote) (string, error) {
-	s, vote := a.State.Proposals, strings.ToLower(w.CastingVote)
+func (cmd BoardVotes) casting(a *command.Author, p proposal.Proposal, votes []proposal.NamedVote) (string, error) {
+	s, vote := a.State.Proposals, strings.ToLower(cmd.CastingVote)
 	item, _ := s.Items.Get(p.ID)
-	if vote == "" && w.Votes == nil && len(w.Papers) == 0 {
+	if vote == "" && cmd.Votes == nil && len(cmd.Papers) == 0 {
 		vote = CastingToConfirm(item, a.Me.ID)
 	}
 	poll := s.PollOf(p.ID)

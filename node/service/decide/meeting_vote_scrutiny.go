@@ -62,7 +62,7 @@ func (cmd SignAttendance) Records(a *command.Author) ([]command.Unsigned, error)
 		}
 		names = append(names, absent, holder)
 	}
-	ids, err := FindAttendees(a.State, names)
+	ids, err := findAttendees(a.State, names)
 	if err != nil {
 		return nil, err
 	}

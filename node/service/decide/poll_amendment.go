@@ -91,15 +91,15 @@ func amendment(v *view.View, p proposal.Proposal, doc coop.Document) Amendment {
 	case answered:
 		a.Status = AmendmentRefused
 	case v.State.Proposals.Amendable(p) != nil,
-		Rebased(v, p, a).Base != int64(v.State.Proposals.PollOf(p.ID).Revision):
+		rebased(v, p, a).Base != int64(v.State.Proposals.PollOf(p.ID).Revision):
 		a.Status = AmendmentOutdated
 	}
 	return a
 }
 
-// Rebased returns an amendment as a change to the current text of p. It returns a as it is if one of its paragraphs has
+// rebased returns an amendment as a change to the current text of p. It returns a as it is if one of its paragraphs has
 // changed since, or if it would no longer change anything.
-func Rebased(v *view.View, p proposal.Proposal, a Amendment) Amendment {
+func rebased(v *view.View, p proposal.Proposal, a Amendment) Amendment {
 	return rebasedOn(v, p, a, int64(v.State.Proposals.PollOf(p.ID).Revision))
 }
 

@@ -78,7 +78,7 @@ func (cmd AcceptAmendment) Records(a *command.Author) ([]command.Unsigned, error
 	case days < least || days > proposal.MaxDays:
 		return nil, reason.New("proposal/days", least, proposal.MaxDays, days)
 	}
-	amendment = Rebased(a.View, p, amendment)
+	amendment = rebased(a.View, p, amendment)
 	if body := seconded(a, p, amendment); body != nil {
 		return []command.Unsigned{{Kind: proposal.KindAmend, Body: body}}, nil
 	}

@@ -161,7 +161,7 @@ func mandateOf(a *command.Author, t proposal.Terms, role string) (record.ID, pro
 	if fill, _ := proposal.FillOf(t.Effects); fill.Partial && t.NoticeIsMandate(a.State.People) {
 		return record.ID{}, proposal.Mandate{}, member.CheckRole(role, member.Rules)
 	}
-	decision, m, ok := LatestMandate(a.View, role, func(m proposal.Mandate) bool {
+	decision, m, ok := latestMandate(a.View, role, func(m proposal.Mandate) bool {
 		return m.Convener == a.Me.ID && (t.Seats == 0 || t.Seats == int(m.Seats)) &&
 			(t.Type == "" || t.Type == m.TypeFor(a.State.People, t))
 	})

@@ -53,15 +53,15 @@ func readyNominations(v *view.View) (ready []nominations) {
 
 // Mandate returns the latest mandate for a role that has not been used, preferring one that names the user.
 func Mandate(v *view.View, role string) (decision record.ID, found proposal.Mandate, ok bool) {
-	decision, found, ok = LatestMandate(v, role, func(m proposal.Mandate) bool { return m.Convener == v.Me.ID })
+	decision, found, ok = latestMandate(v, role, func(m proposal.Mandate) bool { return m.Convener == v.Me.ID })
 	if ok {
 		return decision, found, ok
 	}
-	return LatestMandate(v, role, func(proposal.Mandate) bool { return true })
+	return latestMandate(v, role, func(proposal.Mandate) bool { return true })
 }
 
-// LatestMandate returns the latest unused mandate for a role that fits.
-func LatestMandate(v *view.View, role string, fits func(proposal.Mandate) bool) (record.ID, proposal.Mandate, bool) {
+// latestMandate returns the latest unused mandate for a role that fits.
+func latestMandate(v *view.View, role string, fits func(proposal.Mandate) bool) (record.ID, proposal.Mandate, bool) {
 	var latest proposal.Proposal
 	var found proposal.Mandate
 	for key, m := range v.State.Proposals.Mandates.From(proposal.MandateKey{Role: role}) {
@@ -76,8 +76,8 @@ func LatestMandate(v *view.View, role string, fits func(proposal.Mandate) bool) 
 	return latest.ID, found, latest.ID != record.ID{}
 }
 
-// RoleOf returns the role that p fills or collects nominations for, or "".
-func RoleOf(v *view.View, p proposal.Proposal) string {
+// roleOf returns the role that p fills or collects nominations for, or "".
+func roleOf(v *view.View, p proposal.Proposal) string {
 	fill, _ := proposal.FillOf(p.Effects)
 	return cmp.Or(fill.Role, v.State.Proposals.PollOf(p.ID).Role)
 }
@@ -85,7 +85,7 @@ func RoleOf(v *view.View, p proposal.Proposal) string {
 // UnderElection returns an open poll that fills a role or collects nominations for it, or nil.
 func UnderElection(v *view.View, role string) *proposal.Proposal {
 	for _, p := range v.OpenProposals() {
-		if RoleOf(v, *p) == role {
+		if roleOf(v, *p) == role {
 			return p
 		}
 	}
@@ -94,7 +94,7 @@ func UnderElection(v *view.View, role string) *proposal.Proposal {
 
 // Roles returns, sorted, the built-in roles and all others that are held, or that an election is about.
 func Roles(v *view.View) []string {
-	roles := append(SeatRoles(v), OfferedOffices(v)...)
+	roles := append(seatRoles(v), offeredOffices(v)...)
 	for _, m := range v.State.People.Members.All() {
 		roles = append(roles, m.Offices...)
 	}
@@ -105,7 +105,7 @@ func Roles(v *view.View) []string {
 		roles = append(roles, n.role)
 	}
 	for _, p := range v.OpenProposals() {
-		if role := RoleOf(v, *p); role != "" {
+		if role := roleOf(v, *p); role != "" {
 			roles = append(roles, role)
 		}
 	}

@@ -21,7 +21,7 @@ func CheckRetitle(v *view.View, p proposal.Proposal) error {
 	case p.Author != v.Me.ID:
 		return reason.New("manage/of-another", p.Author)
 	case poll.Began != p.ID, s.AmendedBy(p.ID) != record.ID{}, s.PollOf(poll.Follows).LeftUndecided(),
-		s.NeedsSecond(p) && MandateUsedBy(v, p.ID) != record.ID{}:
+		s.NeedsSecond(p) && mandateUsedBy(v, p.ID) != record.ID{}:
 		return reason.New("title/fixed")
 	case p.Status != proposal.StatusWithdrawn:
 		return s.Manageable(people, p, v.Me.ID, proposal.KindWithdrawPoll)
@@ -34,8 +34,8 @@ func CheckRetitle(v *view.View, p proposal.Proposal) error {
 	return nil
 }
 
-// MandateUsedBy returns the decision whose mandate an election uses, or zero.
-func MandateUsedBy(v *view.View, election record.ID) record.ID {
+// mandateUsedBy returns the decision whose mandate an election uses, or zero.
+func mandateUsedBy(v *view.View, election record.ID) record.ID {
 	for key, m := range v.State.Proposals.Mandates.All() {
 		if m.Election == election {
 			return key.Decision
@@ -120,7 +120,7 @@ func repeatTerms(a *command.Author, p proposal.Proposal) (proposal.Terms, error)
 		OpenBody: proposal.OpenBody{Doc: p.Doc, Version: p.Version, Title: p.Title, Rule: p.Rule,
 			Effects: proposal.WithoutStruck(p.Effects)},
 		Type: poll.Type, Seats: poll.Seats, Top: poll.Top, Follows: p.ID, Meeting: poll.Meeting, Role: poll.Role,
-		Mandate: MandateUsedBy(a.View, p.ID), Offset: poll.Procedure.Offset, Secret: poll.Procedure.Secret,
+		Mandate: mandateUsedBy(a.View, p.ID), Offset: poll.Procedure.Offset, Secret: poll.Procedure.Secret,
 	}
 	if _, fills := proposal.FillOf(p.Effects); fills && s.Calls.Has(poll.Follows) {
 		t.Follows = poll.Follows // an election must follow its nominations

@@ -114,8 +114,8 @@ func BookingRate(s *coop.State, l listing.Listing) Rate {
 	return RateOf("")
 }
 
-// ListedTotal returns what a deal costs at its listing's price.
-func ListedTotal(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, error) {
+// listedTotal returns what a deal costs at its listing's price.
+func listedTotal(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, error) {
 	price, exact := ItemPrice(s, l)
 	if !exact {
 		return price, reason.New("deal/no-price", l.ID)

@@ -55,7 +55,7 @@ func (cmd RequestDeal) PrivateNote(a *command.Author) ([]command.Unsigned, error
 
 // checkTotal fails unless typed is the amount total.
 func checkTotal(s *coop.State, typed string, total reason.Amount) error {
-	expected, err := ReadDealAmount(s, typed, "")
+	expected, err := readDealAmount(s, typed, "")
 	if err == nil && expected != total && expected.N+total.N > 0 {
 		return reason.New("deal/price-changed")
 	}
@@ -103,14 +103,14 @@ func (cmd RequestDeal) Body(v *view.View) (b deal.RequestBody, err error) {
 // total returns the amount of a request.
 func (cmd RequestDeal) total(s *coop.State, l listing.Listing, x deal.Deal) (reason.Amount, error) {
 	if cmd.Amount != "" {
-		return ReadDealAmount(s, cmd.Amount,
+		return readDealAmount(s, cmd.Amount,
 			cmp.Or(cmd.Unit, command.NamedUnit(s, cmd.Amount), view.UnitCalled(s, l.Price.Unit)))
 	}
-	return ListedTotal(s, l, x)
+	return listedTotal(s, l, x)
 }
 
-// ReadDealAmount is like [command.ReadAmount], but rounds a time such as "20 min" to the unit's decimals.
-func ReadDealAmount(s *coop.State, typed, code string) (reason.Amount, error) {
+// readDealAmount is like [command.ReadAmount], but rounds a time such as "20 min" to the unit's decimals.
+func readDealAmount(s *coop.State, typed, code string) (reason.Amount, error) {
 	u, n, err := command.ReadAmount(s, typed, code)
 	if reason.Is(err, "amount/endless") {
 		nearest := reason.Of(err).Args[1].String()
@@ -157,9 +157,9 @@ type DealNote struct {
 	Message string `json:"message,omitempty"` // a private note, which only both parties and their helpers can read
 }
 
-func (w DealNote) records(a *command.Author, kind string) ([]command.Unsigned, error) {
-	d, err := view.FindDeal(a.State, w.Deal)
-	return command.FieldRecord(kind, deal.AnswerBody{Deal: d.ID, Note: text.Line(w.Note)}), err
+func (cmd DealNote) records(a *command.Author, kind string) ([]command.Unsigned, error) {
+	d, err := view.FindDeal(a.State, cmd.Deal)
+	return command.FieldRecord(kind, deal.AnswerBody{Deal: d.ID, Note: text.Line(cmd.Note)}), err
 }
 
 type (
@@ -236,7 +236,7 @@ func findWithAmount(a *command.Author, id, typed string) (deal.Deal, int64, erro
 	if err != nil || typed == "" {
 		return d, d.Amount, err
 	}
-	sum, err := ReadDealAmount(a.State, typed, d.Unit)
+	sum, err := readDealAmount(a.State, typed, d.Unit)
 	if err == nil && d.Unit == "" && sum.N != 0 {
 		err = reason.New("deal/free")
 	}

@@ -47,7 +47,7 @@ func readDeal(r *view.Notifier, n view.Notification, x deal.Deal) {
 
 // readClash tells both requesters and the owner that a request lost the last item to a concurrent one.
 func readClash(r *view.Notifier, n view.Notification, x deal.Deal) {
-	switch rival, ok := Rival(r.View, x); {
+	switch rival, ok := rival(r.View, x); {
 	case ok && x.HasParty(r.Me.ID):
 		r.Notify(n, view.WhyAccount, x.ID, clashBetween(r.View, rival, x))
 	case ok && rival.Requester == r.Me.ID:

@@ -48,7 +48,7 @@ func dealTasks(v *view.View) (list view.TaskList) {
 			list.Add(t)
 		}
 		if x.Requester == v.Me.ID {
-			if clash := Clash(v, x); clash != nil {
+			if clash := clash(v, x); clash != nil {
 				add(clash, true)
 			}
 		}

@@ -59,7 +59,7 @@ func StillNeeded(v *view.View, x deal.Deal) int64 {
 
 // DealWarnings lists what the parties of an unfinished deal should know before they act.
 func DealWarnings(v *view.View, x deal.Deal) (all []*reason.Reason) {
-	if clash := Clash(v, x); clash != nil {
+	if clash := clash(v, x); clash != nil {
 		all = append(all, clash)
 	}
 	if slip := payments.SlipFor(v, x); slip != nil {
@@ -94,7 +94,7 @@ func differences(v *view.View, x deal.Deal) (all []*reason.Reason) {
 	if stock, _ := v.State.Deals.Stocks.Get(l.ID); stock.Loan && !x.Loan {
 		all = append(all, reason.New("differs/loan"))
 	}
-	switch listed, err := ListedTotal(v.State, l, x); {
+	switch listed, err := listedTotal(v.State, l, x); {
 	case err != nil || (listed.N == 0 && x.Estimate == 0):
 	case listed == x.Sum(x.Estimate):
 		if doubt := PeriodDoubt(v.State, l, x); doubt != nil {
@@ -123,9 +123,9 @@ func Shortfall(v *view.View, k ledger.AccountKey, amount int64) *reason.Reason {
 	return reason.New("deal/short", k.Owner, in(available), in(amount))
 }
 
-// Rival returns the deal that took the items for which x had to queue, if neither requester had seen the other's
+// rival returns the deal that took the items for which x had to queue, if neither requester had seen the other's
 // request. Each of them was then shown an acceptance until their computers met.
-func Rival(v *view.View, x deal.Deal) (deal.Deal, bool) {
+func rival(v *view.View, x deal.Deal) (deal.Deal, bool) {
 	if _, queued := x.Step(deal.Queued); queued {
 		for earlier := range view.FirstOf(v.State.Deals.OfListing(x.Listing, x.Number), maxRivalScan) {
 			if raced(v, earlier, x) {
@@ -142,10 +142,10 @@ func raced(v *view.View, winner, loser deal.Deal) bool {
 	return step.Act == winner.ID && winner.Number < loser.Number && !v.InPast(winner.ID, loser.ID)
 }
 
-// Clash tells the parties of a deal that two people took the last item while their computers were apart. It returns
+// clash tells the parties of a deal that two people took the last item while their computers were apart. It returns
 // nil once the one who came second has left the queue.
-func Clash(v *view.View, x deal.Deal) *reason.Reason {
-	if rival, ok := Rival(v, x); ok && x.InQueue {
+func clash(v *view.View, x deal.Deal) *reason.Reason {
+	if rival, ok := rival(v, x); ok && x.InQueue {
 		return clashBetween(v, rival, x)
 	}
 	if x.Holds != deal.HoldsStock {
@@ -153,7 +153,7 @@ func Clash(v *view.View, x deal.Deal) *reason.Reason {
 	}
 	for queued := range v.State.Deals.Queue(x.Listing) {
 		if raced(v, x, queued) {
-			if rival, _ := Rival(v, queued); rival.ID == x.ID {
+			if rival, _ := rival(v, queued); rival.ID == x.ID {
 				return clashBetween(v, x, queued)
 			}
 			break

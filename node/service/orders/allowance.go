@@ -46,8 +46,8 @@ func FindCost(s *coop.State, typed string) (allowance.Cost, error) {
 	return c, err
 }
 
-// CostsToReview returns the costs with a status that the user may approve, newest first.
-func CostsToReview(v *view.View, status allowance.Status) []allowance.Cost {
+// costsToReview returns the costs with a status that the user may approve, newest first.
+func costsToReview(v *view.View, status allowance.Status) []allowance.Cost {
 	all := slices.Collect(v.State.Allowances.Unreviewed())
 	if len(all) == 0 {
 		return nil
@@ -110,7 +110,7 @@ func AllowanceWarning(v *view.View, unit string, amount int64) *reason.Reason {
 }
 
 func approveCostTasks(v *view.View) (list view.TaskList) {
-	for _, c := range slices.Backward(CostsToReview(v, allowance.Waiting)) {
+	for _, c := range slices.Backward(costsToReview(v, allowance.Waiting)) {
 		what := reason.New("task/approve-cost", CostAmount(c), CostPurpose(v, c), c.By, c.ID)
 		list.Add(view.Task{What: what, About: c.Cause})
 	}
@@ -121,7 +121,7 @@ func approveCostTasks(v *view.View) (list view.TaskList) {
 func reviewCostsTasks(v *view.View) (list view.TaskList) {
 	seen := map[ledger.AccountKey]bool{}
 	takenBack := map[ledger.AccountKey]int64{}
-	costs := CostsToReview(v, allowance.Spent)
+	costs := costsToReview(v, allowance.Spent)
 	for _, c := range costs {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
 		if 2*v.State.Allowances.Used(k) >= v.State.People.SpendingAllowance(c.Unit) { // every page computes the tasks

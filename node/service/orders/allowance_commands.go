@@ -22,7 +22,7 @@ func (cmd ApproveCosts) Records(a *command.Author) ([]command.Unsigned, error) {
 		return nil, err
 	}
 	if cmd.Spent {
-		for _, c := range CostsToReview(a.View, allowance.Spent) {
+		for _, c := range costsToReview(a.View, allowance.Spent) {
 			b.Costs = append(b.Costs, c.ID)
 		}
 		b.Costs = b.Costs[:min(len(b.Costs), allowance.MaxOpen)]

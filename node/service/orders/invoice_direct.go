@@ -114,8 +114,8 @@ func findByNumber(a *command.Author, b invoice.EnterBody, typed string) invoice.
 }
 
 // invoiceRecords returns the record of an invoice, after a new document if w changes that of b.
-func invoiceRecords(a *command.Author, w payments.Attached, b invoice.EnterBody) ([]command.Unsigned, error) {
-	return payments.WithAttached(a, w, b.Document, invoice.KindEnter, func(doc record.ID) any {
+func invoiceRecords(a *command.Author, cmd payments.Attached, b invoice.EnterBody) ([]command.Unsigned, error) {
+	return payments.WithAttached(a, cmd, b.Document, invoice.KindEnter, func(doc record.ID) any {
 		b.Document = doc
 		return b
 	})

@@ -35,9 +35,9 @@ type OrderMatch struct {
 	Exact  bool          // whether those add up to the total
 }
 
-// MatchOrders finds the orders for an invoice with a total and a date. Of equally good matches, it prefers the oldest
+// matchOrders finds the orders for an invoice with a total and a date. Of equally good matches, it prefers the oldest
 // that is not paid, and then the latest.
-func MatchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (m OrderMatch) {
+func matchOrders(s *coop.State, supplier record.ID, total int64, day bank.Day) (m OrderMatch) {
 	party, _ := s.Ledger.Owners.Get(supplier)
 	if total <= 0 || party.Kind != ledger.OwnerSupplier {
 		return m
@@ -100,7 +100,7 @@ func InvoiceDoubt(v *view.View, inv invoice.Invoice, isNew bool) *reason.Reason 
 	if inv.Direct.Issued {
 		return nil
 	}
-	m := MatchOrders(v.State, inv.Supplier, inv.Direct.Total, inv.Day)
+	m := matchOrders(v.State, inv.Supplier, inv.Direct.Total, inv.Day)
 	if m.Likely == nil && isNew {
 		m.Likely = m.Open
 	}
@@ -133,7 +133,7 @@ func (cmd BookInvoice) Orders(v *view.View) (OrderMatch, error) {
 	if err := cmp.Or(cmd.readParty(a, &b), cmd.readTerms(a, &b)); err != nil || cmd.Issued || cmd.Corrects != "" {
 		return OrderMatch{}, err
 	}
-	return MatchOrders(v.State, b.Supplier, b.Direct.Total, b.Day), cmd.checkRepeat(a, b)
+	return matchOrders(v.State, b.Supplier, b.Direct.Total, b.Day), cmd.checkRepeat(a, b)
 }
 
 // checkRepeat refuses a new invoice without a number that has the supplier, date and total of another. The rules do
@@ -162,7 +162,7 @@ func (cmd BookInvoice) coveredOrders(a *command.Author, b invoice.EnterBody) (al
 		for i := 0; i < len(of.Parts) && !of.Withdrawn && of.Supplier == b.Supplier && b.Direct.Total < 0; i++ {
 			ids = append(ids, of.Parts[i].Order)
 		}
-	} else if m := MatchOrders(a.State, b.Supplier, b.Direct.Total, b.Day); m.Exact && !cmd.Additional {
+	} else if m := matchOrders(a.State, b.Supplier, b.Direct.Total, b.Day); m.Exact && !cmd.Additional {
 		for _, o := range m.Likely {
 			ids = append(ids, o.ID)
 		}

@@ -15,9 +15,9 @@ import (
 	"coop/node/service/tax"
 )
 
-// DeliveryByRate returns what the goods of some orders cost with tax, for each tax rate. It is empty if no article
+// deliveryByRate returns what the goods of some orders cost with tax, for each tax rate. It is empty if no article
 // has a rate above 0, because a price list may state none, or if one has a rate that the co-op lacks.
-func DeliveryByRate(s *coop.State, orders ...order.Order) map[int64]int64 {
+func deliveryByRate(s *coop.State, orders ...order.Order) map[int64]int64 {
 	gross, net := map[int64]int64{}, map[int64]int64{}
 	add := func(a order.Article, quantity, excess int64) {
 		if a.Quote() > 0 {
@@ -48,10 +48,10 @@ func DeliveryByRate(s *coop.State, orders ...order.Order) map[int64]int64 {
 	return gross
 }
 
-// DeliveryRates returns the rates of [DeliveryByRate] as they are typed for an invoice, such as "19% 7%".
+// DeliveryRates returns the rates of [deliveryByRate] as they are typed for an invoice, such as "19% 7%".
 func DeliveryRates(s *coop.State, orders ...order.Order) string {
 	var all []string
-	for _, rate := range slices.Backward(slices.Sorted(maps.Keys(DeliveryByRate(s, orders...)))) {
+	for _, rate := range slices.Backward(slices.Sorted(maps.Keys(deliveryByRate(s, orders...)))) {
 		all = append(all, category.Percent(rate)+"%")
 	}
 	return strings.Join(all, " ")
@@ -81,7 +81,7 @@ func (cmd EnterInvoice) readTaxes(
 	for _, o := range covered {
 		orders = append(orders, o.Order)
 	}
-	gross := DeliveryByRate(a.State, orders...)
+	gross := deliveryByRate(a.State, orders...)
 	slices.Sort(rates)
 	if !slices.Equal(rates, slices.Sorted(maps.Keys(gross))) {
 		return nil, reason.New("tax/which-amount")

@@ -151,7 +151,7 @@ func (cmd FillBasket) Records(a *command.Author) (all []command.Unsigned, err er
 	// Removing lines by name keeps those that another device is saving. Only a replacement ends all notices about a
 	// rejected save.
 	replace := !cmd.Add
-	if replace && RejectedBasket(a.View, b.Order.ID) == nil {
+	if replace && rejectedBasket(a.View, b.Order.ID) == nil {
 		if named := append(b.removals(a.View), b.touched...); len(named) <= 2*order.MaxLines {
 			b.touched, replace = named, false
 		}

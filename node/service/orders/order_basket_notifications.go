@@ -27,9 +27,9 @@ func basketNotifications(v *view.View, id record.ID, codes ...string) *reason.Re
 	return nil
 }
 
-// RejectedBasket returns why a change to the user's basket had no effect, or nil if all had or were saved again. It
+// rejectedBasket returns why a change to the user's basket had no effect, or nil if all had or were saved again. It
 // looks only as far back as notifications do.
-func RejectedBasket(v *view.View, id record.ID) *reason.Reason {
+func rejectedBasket(v *view.View, id record.ID) *reason.Reason {
 	return basketNotifications(v, id, "order/news-rejected", "order/news-lines-rejected")
 }
 

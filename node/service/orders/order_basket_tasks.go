@@ -15,7 +15,7 @@ const fewStandingOrders = 2
 
 // BasketWarnings returns all that the user should know about their basket in an order, the most urgent first.
 func BasketWarnings(v *view.View, o order.Order) []*reason.Reason {
-	return withoutNil(append([]*reason.Reason{RejectedBasket(v, o.ID)}, openBasketWarnings(v, o)...)...)
+	return withoutNil(append([]*reason.Reason{rejectedBasket(v, o.ID)}, openBasketWarnings(v, o)...)...)
 }
 
 func openBasketWarnings(v *view.View, o order.Order) []*reason.Reason {

@@ -73,7 +73,7 @@ func (cmd AdjustOrder) Resolve(v *view.View) (o order.Order, body order.AdjustBo
 		if i < len(cmd.Refunds) {
 			n = -n
 		}
-		stated[BasketOwner(v.State, o, who)] += n
+		stated[basketOwner(v.State, o, who)] += n
 	}
 	maps.Copy(amounts, stated)
 	for _, who := range slices.SortedFunc(maps.Keys(amounts), record.ID.Compare) {
@@ -228,8 +228,8 @@ func dropOwed(orders *order.State, credit order.CreditBody) (all []command.Unsig
 	weight := notedWeight(orders, o, key, sold)
 	seen := orders.PlanOf(o.ID).Adjustments
 	for _, d := range orders.OwedFor(key, credit.Article) {
-		if weight > 0 && WeightInNote(d.Note, sold.Article()) != "" { // an older weight must not become the latest
-			d.Note = ReweighedNote(sold.Article(), weight)
+		if weight > 0 && weightInNote(d.Note, sold.Article()) != "" { // an older weight must not become the latest
+			d.Note = reweighedNote(sold.Article(), weight)
 		}
 		switch left, _ := arith.MulDiv(d.Amount, had-credit.Count, had, arith.HalfUp); left {
 		case d.Amount:

@@ -29,7 +29,7 @@ type DescribeArticle struct {
 // Find returns the article, and its supplier or zero.
 func (cmd DescribeArticle) Find(s *coop.State) (record.ID, order.Article, error) {
 	if cmd.Supplier == "" {
-		item, err := FindItem(s, cmd.Article)
+		item, err := findItem(s, cmd.Article)
 		return record.ID{}, item.Article(), err
 	}
 	supplier, err := FindSupplierIn(s, cmd.Supplier)

@@ -337,7 +337,7 @@ func (cmd RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int
 	if err := cmp.Or(err, badWho, badCode); err != nil {
 		return body, 0, err
 	}
-	key := order.Key{In: o.ID, Of: BasketOwner(s, o, who)}
+	key := order.Key{In: o.ID, Of: basketOwner(s, o, who)}
 	body = order.CreditBody{
 		Order: o.ID, Article: sold[i].Number, Code: sold[i].Code, Member: key.Of, Empties: cmd.Empties,
 	}
@@ -358,7 +358,7 @@ func (cmd RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int
 		body.Count, amount, err = refundNoted(s, key, item, sold[i], weight, body.Count)
 		return body, amount, err
 	}
-	after, err := RefundItem(s, key, item, article, body.Count, body.Empties)
+	after, err := refundItem(s, key, item, article, body.Count, body.Empties)
 	return body, after.Refunded - item.Refunded, err
 }
 

@@ -29,8 +29,8 @@ func PortionUnit(a order.Article) string {
 	return scale.Unit(a.Measure)
 }
 
-// ReweighedNote returns the reason of the adjustment for a portion of n grams or millilitres.
-func ReweighedNote(a order.Article, n int64) string {
+// reweighedNote returns the reason of the adjustment for a portion of n grams or millilitres.
+func reweighedNote(a order.Article, n int64) string {
 	return reweighedPrefix(a) + scale.Format(n, PortionUnit(a)) + " " + PortionUnit(a)
 }
 
@@ -39,21 +39,21 @@ func LatestWeight(orders *order.State, key order.Key, sold order.Sold) string {
 	if w, ok := orders.LateWeightOf(key, sold.Number); ok {
 		return scale.Format(w.Actual, PortionUnit(sold.Article()))
 	}
-	return Reweighed(orders.TabOf(key.In, key.Of), sold.Article())
+	return reweighed(orders.TabOf(key.In, key.Of), sold.Article())
 }
 
-// Reweighed returns the number of [PortionUnit] in a tab's latest [ReweighedNote] for an article, or "".
-func Reweighed(t order.Tab, a order.Article) string {
+// reweighed returns the number of [PortionUnit] in a tab's latest [reweighedNote] for an article, or "".
+func reweighed(t order.Tab, a order.Article) string {
 	for _, made := range slices.Backward(t.Adjustments) {
-		if number := WeightInNote(made.Note, a); number != "" {
+		if number := weightInNote(made.Note, a); number != "" {
 			return number
 		}
 	}
 	return ""
 }
 
-// WeightInNote returns the number of [PortionUnit] that a [ReweighedNote] for an article states, or "" for any other.
-func WeightInNote(note string, a order.Article) string {
+// weightInNote returns the number of [PortionUnit] that a [reweighedNote] for an article states, or "" for any other.
+func weightInNote(note string, a order.Article) string {
 	rest, names := strings.CutPrefix(note, reweighedPrefix(a))
 	number, weighs := strings.CutSuffix(rest, " "+PortionUnit(a))
 	if names && weighs && strings.Trim(number, "0123456789.") == "" {
@@ -89,7 +89,7 @@ func (cmd ReweighOrder) Records(a *command.Author) (all []command.Unsigned, err 
 			continue
 		}
 		body := order.AdjustBody{
-			Order: o.ID, Code: p.article.Code, Note: ReweighedNote(p.article, p.grams), Seen: seen,
+			Order: o.ID, Code: p.article.Code, Note: reweighedNote(p.article, p.grams), Seen: seen,
 			Changes: []order.Change{{Member: p.member, Amount: p.change}},
 		}
 		if a.State.People.Has(member.LateWeights) {
@@ -132,7 +132,7 @@ func (cmd ReweighOrder) resolve(v *view.View) (o order.Order, all []reweighing, 
 		if err := cmp.Or(badCode, badWho); err != nil {
 			return o, nil, err
 		}
-		p, err := reweigh(v.State, o, sold[i], BasketOwner(v.State, o, who), typed.Weight)
+		p, err := reweigh(v.State, o, sold[i], basketOwner(v.State, o, who), typed.Weight)
 		if err != nil {
 			return o, nil, err
 		}

@@ -31,7 +31,7 @@ func refundNoted(
 	s *coop.State, key order.Key, item order.Item, sold order.Sold, weight, grams int64,
 ) (count, amount int64, err error) {
 	refund := func(count int64) (int64, error) {
-		after, err := RefundItem(s, key, item, sold.Article(), count, false)
+		after, err := refundItem(s, key, item, sold.Article(), count, false)
 		return after.Refunded - item.Refunded, err
 	}
 	left := item.Quantity - item.Spoiled

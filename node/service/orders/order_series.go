@@ -41,11 +41,11 @@ func StandingPause(v *view.View, o order.Order) (until time.Time) {
 }
 
 // FindBasketOwner returns the ID of a member or, by its reference or its customer's name, of a sale in an order. See
-// [BasketOwner] for a household.
+// [basketOwner] for a household.
 func FindBasketOwner(v *view.View, o order.Order, typed string) (record.ID, error) {
 	m, err := view.FindMember(v.State, typed)
 	if err == nil {
-		return BasketOwner(v.State, o, m), nil
+		return basketOwner(v.State, o, m), nil
 	}
 	if x, unknown := view.FindSale(v.State, typed); unknown == nil && v.State.Orders.IsCustomer(o.ID, x.ID) {
 		return x.ID, nil
@@ -63,9 +63,9 @@ func FindBasketOwner(v *view.View, o order.Order, typed string) (record.ID, erro
 	return m.ID, err
 }
 
-// BasketOwner returns whose account pays for what m gets from an order. That is their household's, unless they take
+// basketOwner returns whose account pays for what m gets from an order. That is their household's, unless they take
 // part with their own.
-func BasketOwner(s *coop.State, o order.Order, m member.Member) record.ID {
+func basketOwner(s *coop.State, o order.Order, m member.Member) record.ID {
 	owner, partner := view.HouseholdOf(s.People, m)
 	tab := s.Orders.TabOf(o.ID, m.ID)
 	if !partner || s.Orders.Baskets.Has(order.Key{In: o.ID, Of: m.ID}) || s.Orders.Receipt(o.ID, m.ID) != nil ||
@@ -88,11 +88,11 @@ func (e Empties) Left() int64 { return e.Item.EmptiesLeft() }
 
 // Return returns the item after count containers have come back.
 func (e Empties) Return(s *coop.State, count int64) (order.Item, error) {
-	return RefundItem(s, order.Key{In: e.Order.ID, Of: e.Owner}, e.Item, e.Article, count, true)
+	return refundItem(s, order.Key{In: e.Order.ID, Of: e.Owner}, e.Item, e.Article, count, true)
 }
 
-// RefundItem is [order.State.Refund] in the state s.
-func RefundItem(
+// refundItem is [order.State.Refund] in the state s.
+func refundItem(
 	s *coop.State, receipt order.Key, item order.Item, a order.Article, count int64, empties bool,
 ) (order.Item, error) {
 	return s.Orders.Refund(order.Env{People: s.People, Allowances: &s.Allowances}, receipt, item, a, count, empties)
@@ -102,7 +102,7 @@ func RefundItem(
 func EmptiesOf(v *view.View, who record.ID) (all []Empties) {
 	m, _ := v.State.People.Members.Get(who)
 	for o := range debts.RecentOrders(v) {
-		owner := BasketOwner(v.State, o, m)
+		owner := basketOwner(v.State, o, m)
 		receipt := v.State.Orders.Receipt(o.ID, owner)
 		if len(receipt) == 0 {
 			continue

@@ -42,8 +42,8 @@ func FindBooking(s *coop.State, typed string) (shelf.Booking, error) {
 	return view.FindRow(s.Shop.Bookings, typed, reason.New("shelf/no-booking", typed))
 }
 
-// FindItem returns the item on the shelf that has a code, or else the only one that has it as its name.
-func FindItem(s *coop.State, typed string) (shelf.Item, error) {
+// findItem returns the item on the shelf that has a code, or else the only one that has it as its name.
+func findItem(s *coop.State, typed string) (shelf.Item, error) {
 	typed = text.Line(typed)
 	found, ok := s.Shop.Items.Get(shelf.ItemID(typed))
 	if ok {

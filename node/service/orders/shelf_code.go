@@ -56,7 +56,7 @@ func ReadCode(s *coop.State, typed string) (c Code, err error) {
 	case !strings.EqualFold(coopID, s.People.Coop.String()):
 		return c, reason.New("code/other-coop")
 	case isTake:
-		item, err := FindItem(s, rest)
+		item, err := findItem(s, rest)
 		return Code{Item: item.Code}, err
 	}
 	parts := strings.Split(strings.ToLower(rest), ":")

@@ -77,7 +77,7 @@ func stockRecords(b shelf.StockBody) (all []command.Unsigned) {
 func (cmd StockShelf) readItem(a *command.Author, in ShelfItem) (item shelf.Item, l shelf.StockLine, err error) {
 	name := text.Line(in.Name)
 	code := cmp.Or(text.Line(in.Code), text.Begin(name, order.MaxCodeLen-1))
-	item, unknown := FindItem(a.State, cmp.Or(in.Code, name))
+	item, unknown := findItem(a.State, cmp.Or(in.Code, name))
 	switch {
 	case unknown != nil && (name == "" || in.Remove || in.Existing):
 		return item, l, unknown
@@ -195,7 +195,7 @@ type TakenItem struct {
 func (cmd TakeFromShelf) Booking(s *coop.State) (shelf.Booking, error) {
 	var lines []shelf.TakeLine
 	for _, in := range cmd.Items {
-		item, err := FindItem(s, in.Code)
+		item, err := findItem(s, in.Code)
 		if err != nil {
 			return shelf.Booking{}, err
 		}

@@ -85,14 +85,14 @@ type Attached struct {
 func Described(description string) Attached { return Attached{Description: &description} }
 
 // Apply returns what w makes of the set was. With an error, it still returns all that is well-formed.
-func (w Attached) Apply(was attachment.Set) (set attachment.Set, err error) {
+func (cmd Attached) Apply(was attachment.Set) (set attachment.Set, err error) {
 	set = was
-	if w.Description != nil {
-		set.Description = text.Line(*w.Description)
+	if cmd.Description != nil {
+		set.Description = text.Line(*cmd.Description)
 	}
-	if w.Attachments != nil {
+	if cmd.Attachments != nil {
 		set.Files = nil
-		for _, reference := range *w.Attachments {
+		for _, reference := range *cmd.Attachments {
 			if f, malformed := attachment.ParseFile(reference); malformed != nil {
 				err = malformed
 			} else if !hasFile(set, f) {
@@ -116,10 +116,10 @@ func hasFile(set attachment.Set, f attachment.File) bool {
 // WithAttached returns an act whose body, a field list, names an attachment document. That is was if w changes
 // nothing, zero if nothing is left, and otherwise a new document, whose statement comes first.
 func WithAttached(
-	a *command.Author, w Attached, was record.ID, kind string, body func(doc record.ID) any,
+	a *command.Author, cmd Attached, was record.ID, kind string, body func(doc record.ID) any,
 ) ([]command.Unsigned, error) {
 	before, _ := a.State.Attached.Get(was)
-	set, err := w.Apply(before)
+	set, err := cmd.Apply(before)
 	if err != nil {
 		return nil, err
 	}

@@ -114,8 +114,8 @@ func FindRound(s *coop.State, typed string) (fund.Round, error) {
 	return view.FindRow(s.Funds.Rounds, typed, reason.New("round/none", typed))
 }
 
-// FindProject returns the project of a round that has a title or an ID prefix.
-func FindProject(s *coop.State, round record.ID, typed string) (fund.Project, error) {
+// findProject returns the project of a round that has a title or an ID prefix.
+func findProject(s *coop.State, round record.ID, typed string) (fund.Project, error) {
 	for p := range s.Funds.ProjectsOf(round) {
 		if text.Same(p.Title, strings.TrimSpace(typed)) {
 			return p, nil

@@ -143,7 +143,7 @@ func (cmd PledgeInRound) Records(a *command.Author) ([]command.Unsigned, error) 
 	}
 	b := fund.PledgeBody{Round: r.ID}
 	for _, typed := range cmd.Pledges {
-		p, unknown := FindProject(a.State, r.ID, typed.Project)
+		p, unknown := findProject(a.State, r.ID, typed.Project)
 		_, n, err := command.ReadAmount(a.State, cmp.Or(strings.TrimSpace(typed.Amount), "0"), r.Unit)
 		if err := cmp.Or(unknown, err); err != nil {
 			return nil, err

@@ -82,14 +82,14 @@ const (
 	maxDuplicateScan = 2000
 )
 
-// DuplicatePayment returns the latest payment or request that equals p in direction, accounts, unit and amount, and
+// duplicatePayment returns the latest payment or request that equals p in direction, accounts, unit and amount, and
 // that is either unanswered or was completed in the last 24 hours. Notes are ignored, because someone who repeats a
 // payment by mistake may word it differently.
-func DuplicatePayment(v *view.View, p ledger.Payment) (found ledger.Payment, ok bool) {
+func duplicatePayment(v *view.View, p ledger.Payment) (found ledger.Payment, ok bool) {
 	return DuplicatePaymentOn(v, p, v.Today())
 }
 
-// DuplicatePaymentOn is like [DuplicatePayment] for a payment of some day. One that states another day differs.
+// DuplicatePaymentOn is like [duplicatePayment] for a payment of some day. One that states another day differs.
 func DuplicatePaymentOn(v *view.View, p ledger.Payment, day bank.Day) (found ledger.Payment, ok bool) {
 	same := func(o ledger.Payment) bool {
 		return o.Asked == p.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount &&

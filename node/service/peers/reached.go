@@ -289,6 +289,6 @@ func Lacks(v *view.View, device record.Key) (n int) {
 
 // Needs returns the quorum: how many tellers must communicate to commit an operation.
 func Needs(v *view.View) int {
-	m := v.Coop.Log()
-	return m.Status(m.Last()).Needs
+	l := v.Coop.Log()
+	return l.Status(l.Last()).Needs
 }

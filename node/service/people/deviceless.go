@@ -106,7 +106,7 @@ func findGuest(a *command.Author, m member.Member, typed string) (record.ID, err
 	if i := slices.IndexFunc(waiting, links); i >= 0 {
 		return waiting[i].Change.Guest, nil
 	}
-	for _, c := range UnsignedLinks(a.View) {
+	for _, c := range unsignedLinks(a.View) {
 		if c.Member == m.ID {
 			return c.Guest, nil
 		}

@@ -14,8 +14,8 @@ import (
 	"coop/node/view"
 )
 
-// Expulsion returns an open proposal to expel a person, or nil.
-func Expulsion(v *view.View, person record.ID) *proposal.Proposal {
+// expulsion returns an open proposal to expel a person, or nil.
+func expulsion(v *view.View, person record.ID) *proposal.Proposal {
 	for _, p := range v.OpenProposals() {
 		if p.Expels(person) {
 			return p
@@ -109,11 +109,11 @@ var HearingEffects = []command.EffectSpec{
 func accusedField() command.Field {
 	f := command.PersonField(command.MemberStatuses)
 	f.Choices = func(v *view.View) []command.Choice {
-		return command.PersonChoices(v, func(m member.Member) bool { return m.Full() && Expulsion(v, m.ID) != nil })
+		return command.PersonChoices(v, func(m member.Member) bool { return m.Full() && expulsion(v, m.ID) != nil })
 	}
 	f.Read = func(a *command.Author, v command.Values, e *proposal.Effect) error {
 		m, err := view.FindMember(a.State, v.Get("who"))
-		if p := Expulsion(a.View, m.ID); p != nil {
+		if p := expulsion(a.View, m.ID); p != nil {
 			e.Proposal = p.ID
 		}
 		e.Member = m.ID

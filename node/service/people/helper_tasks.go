@@ -162,8 +162,8 @@ func WaitingChanges(v *view.View) (all []member.Helped) {
 	return all
 }
 
-// UnsignedLinks returns a link for each member with no device, no waiting change, and a namesake among the guests.
-func UnsignedLinks(v *view.View) (all []member.DevicelessChange) {
+// unsignedLinks returns a link for each member with no device, no waiting change, and a namesake among the guests.
+func unsignedLinks(v *view.View) (all []member.DevicelessChange) {
 	people := v.State.People
 	if people.Helped.Len() == 0 {
 		return nil
@@ -191,7 +191,7 @@ func confirmChangeTasks(v *view.View) (list view.TaskList) {
 			})
 		}
 	}
-	for _, c := range UnsignedLinks(v) {
+	for _, c := range unsignedLinks(v) {
 		list.Add(view.Task{
 			What: reason.New("task/link-guest", c.Member), People: []record.ID{c.Member},
 			Dismiss: view.DismissKey(TaskConfirmChange, c.Member, c.Guest),

@@ -99,7 +99,7 @@ func findDelivered(a *command.Author, products []Product, cell func(string) stri
 	if err == nil && (wanted == 0 || named.Pickup.IsZero() || bank.DayOf(named.Pickup.Local()) == wanted) {
 		return named, nil
 	}
-	days := ProductPickups(products, named, cell("code"))
+	days := productPickups(products, named, cell("code"))
 	if wanted == 0 || len(days) == 0 {
 		return Product{}, reason.New("sale/no-product", text.Begin(cell("article"), 60))
 	}

@@ -327,9 +327,9 @@ func FindProduct(all []Product, typed string, sells func(Product) bool) (Product
 	return p, err
 }
 
-// ProductPickups returns an order's article once for each of its pickups, earliest first. The article is like, which
+// productPickups returns an order's article once for each of its pickups, earliest first. The article is like, which
 // may be zero, or the one that had a key while its order was open.
-func ProductPickups(all []Product, like Product, key string) (days []Product) {
+func productPickups(all []Product, like Product, key string) (days []Product) {
 	for _, p := range all {
 		if !p.Pickup.IsZero() && (p.lasting == like.lasting || p.lasting.String()[:productKeyLen] == key) {
 			days = append(days, p)

@@ -172,9 +172,9 @@ func resolveSeats(
 	return keys, nil
 }
 
-// findSeat returns the default of [TellerDevice], but never newly chooses a phone.
+// findSeat returns the default of [tellerDevice], but never newly chooses a phone.
 func findSeat(a *command.Author, m member.Member) (record.Key, error) {
-	key, ok := TellerDevice(a.State.People, m)
+	key, ok := tellerDevice(a.State.People, m)
 	if !ok {
 		return key, reason.New("device/none-stands", m.ID)
 	}
@@ -185,7 +185,7 @@ func findSeat(a *command.Author, m member.Member) (record.Key, error) {
 		}
 		key = computers[0]
 	}
-	if Abandoned(a.View, key) {
+	if abandoned(a.View, key) {
 		return key, askWhichComputer(a, m, key)
 	}
 	return key, nil

@@ -46,11 +46,13 @@ type ReplaceTellers struct {
 }
 
 // Terms returns the re-seating to sign.
-func (w ReplaceTellers) Terms(a *command.Author) (member.ForcedChange, error) {
-	if !w.Force && peers.Reachable(a.View) {
+func (cmd ReplaceTellers) Terms(a *command.Author) (member.ForcedChange, error) {
+	if !cmd.Force && peers.Reachable(a.View) {
 		return member.ForcedChange{}, reason.New("reseat/not-needed")
 	}
-	keys, err := resolveSeats(a, w.Tellers, func(m member.Member) (record.Key, error) { return findReplacement(a, m) })
+	keys, err := resolveSeats(a, cmd.Tellers, func(m member.Member) (record.Key, error) {
+		return findReplacement(a, m)
+	})
 	return member.ForcedChange{After: a.State.Last, Replaces: a.State.ForcedBy, Tellers: keys}, err
 }
 
@@ -61,14 +63,14 @@ func findReplacement(a *command.Author, m member.Member) (record.Key, error) {
 	switch {
 	case reason.Is(err, "teller/only-phone") && slices.Equal(AdvisedReplacement(a.View), []record.Key{key}):
 		return key, nil
-	case err == nil && Superseded(a.View, key):
+	case err == nil && superseded(a.View, key):
 		return key, askWhichComputer(a, m, key)
 	}
 	return key, err
 }
 
 // Signs reports that starting a re-seating always signs it.
-func (w ReplaceTellers) Signs() (sign, again bool) { return true, w.Again }
+func (cmd ReplaceTellers) Signs() (sign, again bool) { return true, cmd.Again }
 
 // SignForcedChange adds this member's signature to a forced change of the tellers. The record
 // is written as soon as enough members have signed. Spare signatures keep it valid if it
@@ -84,8 +86,8 @@ type SignForcedChange struct {
 }
 
 // Terms returns the re-seating in w.File.
-func (w SignForcedChange) Terms(*command.Author) (r member.ForcedChange, err error) {
-	body, ok := bytes.CutPrefix(w.File, []byte(forcedChangeMagic))
+func (cmd SignForcedChange) Terms(*command.Author) (r member.ForcedChange, err error) {
+	body, ok := bytes.CutPrefix(cmd.File, []byte(forcedChangeMagic))
 	if ok {
 		if body, err = base64.StdEncoding.DecodeString(string(bytes.TrimSpace(body))); err == nil {
 			r, err = member.ParseForcedChange(body)
@@ -98,7 +100,7 @@ func (w SignForcedChange) Terms(*command.Author) (r member.ForcedChange, err err
 }
 
 // Signs reports that the command signs unless w.Look is set.
-func (w SignForcedChange) Signs() (sign, again bool) { return !w.Look, w.Again }
+func (cmd SignForcedChange) Signs() (sign, again bool) { return !cmd.Look, cmd.Again }
 
 // CheckForcedChange returns an error if r should not be signed, because by this node's state
 // it would undo committed operations or could not take effect.

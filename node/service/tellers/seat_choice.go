@@ -60,9 +60,9 @@ func suggestReplacement(v *view.View, away []record.Key) []record.Key {
 	return []record.Key{slices.MinFunc(phones, candidate.compare).key}
 }
 
-// Superseded reports whether a device is unreachable, and another computer of its owner has been heard from since.
+// superseded reports whether a device is unreachable, and another computer of its owner has been heard from since.
 // The owner's name alone is then no good way to choose it.
-func Superseded(v *view.View, key record.Key) bool {
+func superseded(v *view.View, key record.Key) bool {
 	device, _ := v.State.People.Devices.Get(key)
 	owner, _ := v.State.People.Members.Get(device.Member)
 	return !peers.Reached(v, key) && slices.ContainsFunc(Computers(v, owner), func(other record.Key) bool {
@@ -70,8 +70,8 @@ func Superseded(v *view.View, key record.Key) bool {
 	})
 }
 
-// Abandoned reports whether a device is [Superseded], and has not been heard from for a month.
-func Abandoned(v *view.View, key record.Key) bool {
+// abandoned reports whether a device is [superseded], and has not been heard from for a month.
+func abandoned(v *view.View, key record.Key) bool {
 	heard := peers.HeardFrom(v, key)
-	return !heard.IsZero() && v.Now.Sub(heard) > silentAfter && Superseded(v, key)
+	return !heard.IsZero() && v.Now.Sub(heard) > silentAfter && superseded(v, key)
 }

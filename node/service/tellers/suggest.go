@@ -90,8 +90,8 @@ func candidates(v *view.View, m member.Member, lost bool, fits func(member.Devic
 	return all
 }
 
-// TellerDevice returns the authorized device that is a member's teller, or otherwise their first authorized device.
-func TellerDevice(people *member.State, m member.Member) (key record.Key, ok bool) {
+// tellerDevice returns the authorized device that is a member's teller, or otherwise their first authorized device.
+func tellerDevice(people *member.State, m member.Member) (key record.Key, ok bool) {
 	for _, k := range m.Devices {
 		if people.Stands(k) && (!ok || slices.Contains(people.Tellers, k)) {
 			key, ok = k, true

@@ -21,13 +21,13 @@ type JobVisit struct {
 }
 
 // Find returns the visit that w names.
-func (w JobVisit) Find(v *view.View) (client.Visit, error) {
-	j, err := FindJob(v, w.Job)
+func (cmd JobVisit) Find(v *view.View) (client.Visit, error) {
+	j, err := FindJob(v, cmd.Job)
 	date := v.Today()
 	if p := j.PlanOn(bank.MaxDay); p.Every == 0 {
 		date = p.First
 	}
-	date, badDate := readPlannedDay(w.Date, date)
+	date, badDate := readPlannedDay(cmd.Date, date)
 	if err := cmp.Or(err, badDate); err != nil {
 		return client.Visit{}, err
 	}

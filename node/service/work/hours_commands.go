@@ -157,7 +157,7 @@ type AddShiftHours struct {
 
 func (cmd AddShiftHours) Records(a *command.Author) (all []command.Unsigned, err error) {
 	lines, err := ShiftHours(a.View, cmd.Who)
-	every, _ := AllShiftHours(a.View, cmd.Who)
+	every, _ := allShiftHours(a.View, cmd.Who)
 	if cmd.All {
 		lines = every
 	} else if len(lines) == 0 && len(every) > 0 {

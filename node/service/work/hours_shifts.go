@@ -14,12 +14,12 @@ import (
 // ShiftHours returns the entries that the user can add for shifts that were attended, by member and time. If who is
 // not empty, it names the only member. It leaves out the shifts that someone has typed as hours.
 func ShiftHours(v *view.View, who string) ([]hours.Line, error) {
-	lines, err := AllShiftHours(v, who)
+	lines, err := allShiftHours(v, who)
 	return withoutTyped(v, lines), err
 }
 
-// AllShiftHours is like [ShiftHours], and includes the shifts that seem to have been typed.
-func AllShiftHours(v *view.View, who string) (lines []hours.Line, err error) {
+// allShiftHours is like [ShiftHours], and includes the shifts that seem to have been typed.
+func allShiftHours(v *view.View, who string) (lines []hours.Line, err error) {
 	var only member.Member
 	if who != "" {
 		if only, err = view.FindMember(v.State, who); err != nil {

@@ -76,19 +76,19 @@ type ShiftDate struct {
 	Date  uint32 `json:"date,omitempty"` // the number of the date, from 1; may be left out if there is only one
 }
 
-func (w ShiftDate) find(a *command.Author) (shift.Shift, shift.Slot, error) {
-	s, err := FindShift(a.State, w.Shift)
+func (cmd ShiftDate) find(a *command.Author) (shift.Shift, shift.Slot, error) {
+	s, err := FindShift(a.State, cmd.Shift)
 	switch {
 	case err != nil:
 		return s, shift.Slot{}, err
-	case w.Date == 0 && s.Slots > 1:
+	case cmd.Date == 0 && s.Slots > 1:
 		return s, shift.Slot{}, reason.New("shift/which-date", s.ID, s.Slots)
 	}
-	return a.State.Shifts.Find(s.ID, cmp.Or(w.Date, 1))
+	return a.State.Shifts.Find(s.ID, cmp.Or(cmd.Date, 1))
 }
 
-func (w ShiftDate) records(a *command.Author, kind string) ([]command.Unsigned, error) {
-	s, slot, err := w.find(a)
+func (cmd ShiftDate) records(a *command.Author, kind string) ([]command.Unsigned, error) {
+	s, slot, err := cmd.find(a)
 	if err == nil && kind == shift.KindJoin && slot.Until <= a.Now.UnixMilli() {
 		err = reason.New("shift/over")
 	}

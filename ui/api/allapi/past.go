@@ -81,7 +81,7 @@ func importPast(ctx context.Context, s *api.Server, _ api.Nothing, from io.Reade
 		return l, reason.New("past/own")
 	}
 	l = archive.Label{ID: p.Books.Coop, Name: p.Books.Name, Records: p.Books.Records, Latest: p.Books.Latest}
-	if err := s.Node.Past.Keep(l, file); err != nil {
+	if err := s.Node.Archive.Keep(l, file); err != nil {
 		return l, err
 	}
 	return l, p.Books.Failure() // the readable part is kept even if the check failed
@@ -148,15 +148,15 @@ func pastDrafts(pr *api.Presenter) []decideapi.Draft {
 }
 
 func pasts(_ context.Context, s *api.Server, _ api.Nothing) (PastsResponse, error) {
-	return PastsResponse{s.Node.Past.All()}, nil
+	return PastsResponse{s.Node.Archive.All()}, nil
 }
 
 func past(_ context.Context, s *api.Server, q api.IDRequest) (out PastResponse, err error) {
-	l, err := s.Node.Past.Find(q.ID)
+	l, err := s.Node.Archive.Find(q.ID)
 	if err != nil {
 		return out, err
 	}
-	file, err := s.Node.Past.Evidence(l.ID)
+	file, err := s.Node.Archive.Evidence(l.ID)
 	if err != nil {
 		return out, err
 	}
@@ -164,9 +164,9 @@ func past(_ context.Context, s *api.Server, q api.IDRequest) (out PastResponse, 
 }
 
 func removePast(_ context.Context, s *api.Server, q api.IDRequest) (archive.Label, error) {
-	l, err := s.Node.Past.Find(q.ID)
+	l, err := s.Node.Archive.Find(q.ID)
 	if err != nil {
 		return l, err
 	}
-	return l, s.Node.Past.Remove(l.ID)
+	return l, s.Node.Archive.Remove(l.ID)
 }

@@ -26,20 +26,20 @@ import (
 func BenchmarkTargetVoting(b *testing.B) {
 	const members, candidates = 1000, 30
 	village, r := floods.NewVillage(members, 0), rand.New(rand.NewPCG(1, 2))
-	var lately view.Cache // as a node keeps it
+	var cache view.Cache // as a node keeps it
 	viewOf := func(who int) *view.View {
 		v := &view.View{Subjects: service.Subjects, Coop: village.Coop, State: village.State(), Device: village.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
 		v.Load = func(ref history.Ref) *record.Record { return village.Held[ref] }
 		v.Me, _ = v.State.People.Author(v.Device)
-		v.Known, v.Cache = true, &lately
+		v.Known, v.Cache = true, &cache
 		return v
 	}
 	do := func(who int, cmd command.Command) string {
-		statements, err := service.NewAuthor(viewOf(who)).Permitted(cmd)
+		records, err := service.NewAuthor(viewOf(who)).Permitted(cmd)
 		if err != nil {
 			b.Fatal(err)
 		}
-		id := village.Write(who, statements[0].Kind, statements[0].Body).ID
+		id := village.Write(who, records[0].Kind, records[0].Body).ID
 		village.State()
 		return id.String()
 	}

@@ -110,9 +110,9 @@ func PresentAttached(pr *api.Presenter, doc record.ID) *Attached {
 }
 
 // previewAttached returns what a command would make of the document was, or nil if that is nothing.
-func previewAttached(pr *api.Presenter, w payments.Attached, was record.ID) *Attached {
+func previewAttached(pr *api.Presenter, cmd payments.Attached, was record.ID) *Attached {
 	before, _ := pr.State.Attached.Get(was)
-	set, _ := w.Apply(before) // the command reports the error
+	set, _ := cmd.Apply(before) // the command reports the error
 	if set.Description == "" && len(set.Files) == 0 {
 		return nil
 	}

@@ -147,13 +147,13 @@ func bankMemory(ctx context.Context, s *api.Server) (m reconcile.Memory, err err
 
 func bankNotes(ctx context.Context, s *api.Server, _ api.Nothing) (out BankNotesResponse, err error) {
 	m, err := bankMemory(ctx, s)
-	unread := s.Node.Read(ctx, func(v *view.View) { out = PresentBankNotes(s.PresenterOf(v), m) })
+	unread := s.Node.Read(ctx, func(v *view.View) { out = presentBankNotes(s.PresenterOf(v), m) })
 	return out, cmp.Or(err, unread)
 }
 
-// PresentBankNotes is like [BankNotesOf], but also has each text under the payment that a correction gave its entry.
-func PresentBankNotes(pr *api.Presenter, m reconcile.Memory) BankNotesResponse {
-	out := BankNotesOf(m)
+// presentBankNotes is like [bankNotesOf], but also has each text under the payment that a correction gave its entry.
+func presentBankNotes(pr *api.Presenter, m reconcile.Memory) BankNotesResponse {
+	out := bankNotesOf(m)
 	for _, n := range m.Notes {
 		if pr.State != nil && pr.State.Bank.Posted.Has(n.Key) {
 			out.Notes[pr.State.Bank.PaymentOf(n.Key).String()] = n.Text
@@ -162,7 +162,7 @@ func PresentBankNotes(pr *api.Presenter, m reconcile.Memory) BankNotesResponse {
 	return out
 }
 
-// BankNotesFor is like [PresentBankNotes], with only the texts of the entries that have the given payments.
+// BankNotesFor is like [presentBankNotes], with only the texts of the entries that have the given payments.
 func BankNotesFor(pr *api.Presenter, m reconcile.Memory, payments ...record.ID) BankNotesResponse {
 	wanted := map[record.ID]record.ID{} // by the first payment that the entry had
 	for _, id := range payments {
@@ -179,11 +179,11 @@ func BankNotesFor(pr *api.Presenter, m reconcile.Memory, payments ...record.ID) 
 			m.Notes = append(m.Notes, reconcile.Note{Payment: id, Text: notes[i].Text})
 		}
 	}
-	return BankNotesOf(m)
+	return bankNotesOf(m)
 }
 
-// BankNotesOf returns the parts of m that help a treasurer with open entries and payouts.
-func BankNotesOf(m reconcile.Memory) BankNotesResponse {
+// bankNotesOf returns the parts of m that help a treasurer with open entries and payouts.
+func bankNotesOf(m reconcile.Memory) BankNotesResponse {
 	out := BankNotesResponse{Notes: map[string]string{}, IBANs: map[string]string{}}
 	for _, n := range m.Notes {
 		out.Notes[n.Payment.String()] = n.Text
@@ -324,7 +324,7 @@ func categoryWords(pr *api.Presenter, lines []reconcile.Line) (all []CategoryWor
 	seen := map[string]bool{"": true}
 	for i := 0; i < len(lines) && len(all) < category.MaxCategories; i++ {
 		if word := lines[i].Category; !seen[word] {
-			c, _ := accounts.FindCategory(pr.State, EnglishCategory(pr, word))
+			c, _ := accounts.FindCategory(pr.State, englishCategory(pr, word))
 			seen[word], all = true, append(all, CategoryWord{word, string(c.Code)})
 		}
 	}

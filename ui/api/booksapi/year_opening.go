@@ -101,9 +101,9 @@ func openingEquity(pr *api.Presenter, b year.OpeningBody) string {
 	return pr.FormatAmount(years.OpeningEquity(pr.View, b), b.Unit)
 }
 
-// EnglishCategory returns the English name of the category that has this name in the user's language, unless an
+// englishCategory returns the English name of the category that has this name in the user's language, unless an
 // account has it. Any other name stays as it is.
-func EnglishCategory(pr *api.Presenter, typed string) string {
+func englishCategory(pr *api.Presenter, typed string) string {
 	if _, err := years.FindOpeningItem(pr.View, typed); err != nil {
 		for _, c := range pr.State.Categories.All() {
 			if text.Same(pr.Localize(c.Title()).Text, text.Line(typed)) {

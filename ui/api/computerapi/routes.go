@@ -100,11 +100,11 @@ var (
 		Does: "read a sync file",
 	})
 
-	ReplaceTellersRoute = api.DeclareCall(replaceTellers, api.Route[tellers.ReplaceTellers, ReseatResponse]{
+	ReplaceTellersRoute = api.DeclareCall(replaceTellers, api.Route[tellers.ReplaceTellers, ForcedChangeResponse]{
 		Path: "replace-tellers", Acts: true,
 		Does: "start a forced change of lost tellers",
 	})
-	SignReseatRoute = api.DeclareCall(signForcedChange, api.Route[tellers.SignForcedChange, ReseatResponse]{
+	SignForcedChangeRoute = api.DeclareCall(signForcedChange, api.Route[tellers.SignForcedChange, ForcedChangeResponse]{
 		Path: "sign-reseat", Acts: true,
 		Does: "inspect or sign a forced change of tellers",
 	})

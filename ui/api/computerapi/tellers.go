@@ -32,8 +32,8 @@ type (
 		Took    []record.ID `json:"took"`  // operations that had been committed and were ordered again
 	}
 
-	// ReseatResponse is a forced change of the tellers for which signatures are being collected.
-	ReseatResponse struct {
+	// ForcedChangeResponse is a forced change of the tellers for which signatures are being collected.
+	ForcedChangeResponse struct {
 		ID      *record.ID     `json:"id,omitempty"` // its record, once enough members have signed
 		File    []byte         `json:"file"`         // the file to pass to the next signer
 		Tellers []api.Seat     `json:"tellers"`
@@ -77,24 +77,24 @@ func TellerReplacements(pr *api.Presenter) []ForcedChange {
 	return out
 }
 
-func replaceTellers(ctx context.Context, s *api.Server, q tellers.ReplaceTellers) (ReseatResponse, error) {
+func replaceTellers(ctx context.Context, s *api.Server, q tellers.ReplaceTellers) (ForcedChangeResponse, error) {
 	return runTellerReplacement(ctx, s, q)
 }
 
-func signForcedChange(ctx context.Context, s *api.Server, q tellers.SignForcedChange) (ReseatResponse, error) {
+func signForcedChange(ctx context.Context, s *api.Server, q tellers.SignForcedChange) (ForcedChangeResponse, error) {
 	return runTellerReplacement(ctx, s, q)
 }
 
 func runTellerReplacement(
 	ctx context.Context, s *api.Server, q tellers.ForcedChangeStep,
-) (out ReseatResponse, _ error) {
+) (out ForcedChangeResponse, _ error) {
 	made, err := s.Node.ForceChange(ctx, q)
 	if err != nil {
 		return out, err
 	}
 	err = s.Node.Read(ctx, func(v *view.View) {
 		pr := s.PresenterOf(v)
-		out = ReseatResponse{
+		out = ForcedChangeResponse{
 			ID: api.OptionalID(made.ID), File: made.File, Tellers: pr.SeatsOf(made.Tellers),
 			Signed:  pr.Whos(made.Signed),
 			Missing: pr.Whos(made.Missing), Needs: made.Needs, ShutOut: pr.Localize(v.ShutOut),

@@ -164,7 +164,7 @@ func withLanguageChecks(_ context.Context, _ *api.Server, cmd command.Command) (
 type checkedProposal struct{ decide.OpenProposal }
 
 func (cmd checkedProposal) Records(a *command.Author) ([]command.Unsigned, error) {
-	statements, err := cmd.OpenProposal.Records(a)
+	records, err := cmd.OpenProposal.Records(a)
 	if err != nil {
 		return nil, err
 	}
@@ -172,7 +172,7 @@ func (cmd checkedProposal) Records(a *command.Author) ([]command.Unsigned, error
 	if err != nil {
 		return nil, err
 	}
-	return statements, checkEffectNouns(a.View, proposal.AllEffects(terms.Effects, terms.Choices))
+	return records, checkEffectNouns(a.View, proposal.AllEffects(terms.Effects, terms.Choices))
 }
 
 func (c Clause) Cells() []api.Cell {

@@ -306,12 +306,12 @@ func meetingActions(pr *api.Presenter, m meeting.Meeting) []string {
 	return actions
 }
 
-// PresentDiscussion returns the comments on a subject in causal order, but only each author's latest 100.
-func PresentDiscussion(pr *api.Presenter, about record.ID) []api.Comment {
+// presentDiscussion returns the comments on a subject in causal order, but only each author's latest 100.
+func presentDiscussion(pr *api.Presenter, about record.ID) []api.Comment {
 	return CommentsOn(pr, about)
 }
 
-// CommentsOn is like [PresentDiscussion] for several subjects together.
+// CommentsOn is like [presentDiscussion] for several subjects together.
 func CommentsOn(pr *api.Presenter, subjects ...record.ID) []api.Comment {
 	comments, _ := pr.Comments(subjects...)
 	return comments

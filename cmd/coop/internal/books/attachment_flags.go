@@ -43,27 +43,27 @@ func (f *attachmentFlags) addFiles(c *cobra.Command) {
 // read stores the new files on the node and returns what the flags change. was is what is being corrected, or nil.
 func (f *attachmentFlags) read(
 	t *cli.Terminal, c *cobra.Command, was *booksapi.Attached,
-) (w payments.Attached, err error) {
-	w.Description = cli.IfGiven(c, "description", f.description)
+) (cmd payments.Attached, err error) {
+	cmd.Description = cli.IfGiven(c, "description", f.description)
 	if len(f.attach)+len(f.detach) == 0 {
-		return w, nil
+		return cmd, nil
 	}
 	references, err := f.kept(was)
 	if err != nil {
-		return w, err
+		return cmd, err
 	}
 	if len(references)+len(f.attach) > attachment.MaxFiles {
-		return w, reason.New("attachment/many-files", attachment.MaxFiles)
+		return cmd, reason.New("attachment/many-files", attachment.MaxFiles)
 	}
 	for _, path := range f.attach {
 		file, err := addAttachment(t, c.Context(), path)
 		if err != nil {
-			return w, err
+			return cmd, err
 		}
 		references = append(references, file.Reference)
 	}
-	w.Attachments = &references
-	return w, nil
+	cmd.Attachments = &references
+	return cmd, nil
 }
 
 // kept returns the references of the files of was that --detach does not name.

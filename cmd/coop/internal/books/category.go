@@ -86,12 +86,12 @@ func (f *purposeFlags) add(c *cobra.Command) {
 // read returns what the flags change. was is the description that the entry has, or nil.
 func (f *purposeFlags) read(
 	t *cli.Terminal, c *cobra.Command, was *booksapi.Attached,
-) (w banking.EntryPurpose, err error) {
-	w = f.purpose
-	w.Categories = cli.IfGiven(c, "category", &f.categories)
+) (cmd banking.EntryPurpose, err error) {
+	cmd = f.purpose
+	cmd.Categories = cli.IfGiven(c, "category", &f.categories)
 	if tax := includedTax(c); len(tax) > 0 {
-		w.Categories = new(append(tax, f.categories...))
+		cmd.Categories = new(append(tax, f.categories...))
 	}
-	w.Attached, err = f.attached.read(t, c, was)
-	return w, err
+	cmd.Attached, err = f.attached.read(t, c, was)
+	return cmd, err
 }

@@ -154,11 +154,11 @@ takes effect as soon as enough members have signed.
 				return err
 			}
 			if yes {
-				return signReplacement(t, c.Context(), a[0], computerapi.SignReseatRoute, in)
+				return signReplacement(t, c.Context(), a[0], computerapi.SignForcedChangeRoute, in)
 			}
 			in.Look = true
-			return cli.CallAndPrint(t, c.Context(), computerapi.SignReseatRoute, in,
-				func(out computerapi.ReseatResponse) {
+			return cli.CallAndPrint(t, c.Context(), computerapi.SignForcedChangeRoute, in,
+				func(out computerapi.ForcedChangeResponse) {
 					t.PrintFields("tellers", formatTellers(out.Tellers), "signed", cli.JoinNames(out.Signed),
 						"not yet", cli.JoinNames(out.Missing),
 						"needs", t.Tr(cli.Pluralize(out.Needs, "%d signature", "%d signatures"), out.Needs))
@@ -179,9 +179,9 @@ func againFlag(c *cobra.Command, again *bool) {
 // signReplacement has the node sign a teller replacement, and writes the result to path atomically. It signs nothing if
 // the file cannot be created, because that signature could not be passed on.
 func signReplacement[Q any](
-	t *cli.Terminal, ctx context.Context, path string, r api.Route[Q, computerapi.ReseatResponse], q Q,
+	t *cli.Terminal, ctx context.Context, path string, r api.Route[Q, computerapi.ForcedChangeResponse], q Q,
 ) error {
-	var out computerapi.ReseatResponse
+	var out computerapi.ForcedChangeResponse
 	err := cli.ReplaceAtomically(path, func(to io.Writer) (err error) {
 		if out, err = cli.CallRoute(t, ctx, r, q); err == nil {
 			_, err = to.Write(out.File)
@@ -198,7 +198,7 @@ func signReplacement[Q any](
 }
 
 // reportSignatures reports how many signatures a teller replacement has, or that it is complete.
-func reportSignatures(t *cli.Terminal, path string, out computerapi.ReseatResponse) {
+func reportSignatures(t *cli.Terminal, path string, out computerapi.ForcedChangeResponse) {
 	if out.ID != nil {
 		t.Note("✓ enough members have signed. The tellers are now %s", formatTellers(out.Tellers))
 		return

@@ -95,11 +95,11 @@ func dealNoteCmd[W interface {
 	command.Command
 }](t *cli.Terminal, verb, short string) *cobra.Command {
 	return cli.Declare(t, &cobra.Command{Use: verb + " ID", Short: short},
-		func(w *market.DealNote, in *cli.Inputs) {
-			bindDealStep(in, &w.Deal, &w.Note)
-			shared.MessageFlag(in.Cmd, &w.Message)
+		func(cmd *market.DealNote, in *cli.Inputs) {
+			bindDealStep(in, &cmd.Deal, &cmd.Note)
+			shared.MessageFlag(in.Cmd, &cmd.Message)
 		},
-		func(ctx context.Context, w market.DealNote) error { return stepDeal(t, ctx, W(w), w.Deal) })
+		func(ctx context.Context, cmd market.DealNote) error { return stepDeal(t, ctx, W(cmd), cmd.Deal) })
 }
 
 func dealRequestCmd(t *cli.Terminal) *cobra.Command {

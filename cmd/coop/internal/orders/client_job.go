@@ -33,9 +33,9 @@ func jobCmd(t *cli.Terminal) *cobra.Command {
 			}, "job saved"),
 		cli.Declare(t, &cobra.Command{Use: "end JOB [DAY]", Short: "End a job after today, or after another day"},
 			bindVisit,
-			func(ctx context.Context, w work.JobVisit) error {
-				last := cmp.Or(w.Date, time.Now().Format(time.DateOnly))
-				return t.Sign(ctx, work.PlanJob{Job: w.Job, Last: &last}, "job saved")
+			func(ctx context.Context, cmd work.JobVisit) error {
+				last := cmp.Or(cmd.Date, time.Now().Format(time.DateOnly))
+				return t.Sign(ctx, work.PlanJob{Job: cmd.Job, Last: &last}, "job saved")
 			}),
 		cli.ListCmd(t, ordersapi.JobsRoute, printJobs, &cobra.Command{Use: "list [CLIENT]", Short: "List the jobs"},
 			func(q *ordersapi.JobsRequest, in *cli.Inputs) {
@@ -65,9 +65,9 @@ func bindTimesAndWorkers(from, until *string, workers **[]string, in *cli.Inputs
 	cli.FlagOrNil(in, in.StringArray, workers, "who", "who is assigned; repeat it for several people")
 }
 
-func bindVisit(w *work.JobVisit, in *cli.Inputs) {
-	in.Required(&w.Job)
-	in.Optional(&w.Date)
+func bindVisit(cmd *work.JobVisit, in *cli.Inputs) {
+	in.Required(&cmd.Job)
+	in.Optional(&cmd.Date)
 }
 
 func visitCmd(t *cli.Terminal) *cobra.Command {

@@ -89,10 +89,10 @@ func showCosts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // approveCosts approves the costs that the page showed, so that a newer one is never approved unseen.
-func approveCosts(v *kit.Request) (string, error) {
-	ids, err := v.CheckShown(strings.Fields(v.Typed("costs")))
+func approveCosts(r *kit.Request) (string, error) {
+	ids, err := r.CheckShown(strings.Fields(r.Typed("costs")))
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(orders.ApproveCosts{Costs: ids})
+	return r.Sign(orders.ApproveCosts{Costs: ids})
 }

@@ -50,12 +50,12 @@ func showAttachForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "attachment-new", Title: "Attach files", Data: d}, err
 }
 
-func attachFiles(v *kit.Request) (string, error) {
+func attachFiles(r *kit.Request) (string, error) {
 	var to view.Item
-	_, err := v.Do(payments.Attach{To: v.PathValue("id"), Attached: postedAttached(v)})
+	_, err := r.Do(payments.Attach{To: r.PathValue("id"), Attached: postedAttached(r)})
 	if err == nil {
-		err = v.ReadView(func(pr *api.Presenter) (err error) {
-			to, err = payments.FindAttachable(pr.State, v.PathValue("id"))
+		err = r.ReadView(func(pr *api.Presenter) (err error) {
+			to, err = payments.FindAttachable(pr.State, r.PathValue("id"))
 			return err
 		})
 	}
@@ -64,29 +64,29 @@ func attachFiles(v *kit.Request) (string, error) {
 
 // serveAttachedFile serves a file as a download. Another member chose its content, so a browser must never render it in
 // this origin. If the file has yet to be fetched, the user is sent to the page that shows when it has arrived.
-func serveAttachedFile(v *kit.Request) {
-	w, r := v.Writer, v.Request
-	number, err := strconv.Atoi(r.PathValue("number"))
-	if err != nil || v.Backend == nil {
-		http.NotFound(w, r)
+func serveAttachedFile(r *kit.Request) {
+	w, req := r.Writer, r.Request
+	number, err := strconv.Atoi(req.PathValue("number"))
+	if err != nil || r.Backend == nil {
+		http.NotFound(w, req)
 		return
 	}
 	var file attached.File
 	var data []byte
-	err = v.ReadView(func(pr *api.Presenter) (err error) {
-		file, err = booksapi.FindAttachedFile(pr, booksapi.AttachedFileRequest{ID: r.PathValue("id"), Number: number})
+	err = r.ReadView(func(pr *api.Presenter) (err error) {
+		file, err = booksapi.FindAttachedFile(pr, booksapi.AttachedFileRequest{ID: req.PathValue("id"), Number: number})
 		return err
 	})
 	if err == nil {
-		data, err = v.Backend.Node.ReadAttachment(file)
+		data, err = r.Backend.Node.ReadAttachment(file)
 	}
 	switch {
 	case reason.Is(err, "attachment/not-here"):
-		v.Redirect("/attachments/" + r.PathValue("id"))
+		r.Redirect("/attachments/" + req.PathValue("id"))
 	case err != nil:
-		v.Show(kit.Route{Show: func(*api.Presenter, *kit.Request) (kit.Page, error) { return kit.Page{}, err }})
+		r.Show(kit.Route{Show: func(*api.Presenter, *kit.Request) (kit.Page, error) { return kit.Page{}, err }})
 	default:
 		w.Header().Set("Content-Security-Policy", "default-src 'none'; sandbox allow-downloads")
-		v.SendAttachment(kit.Download{Name: file.Name, Body: data})
+		r.SendAttachment(kit.Download{Name: file.Name, Body: data})
 	}
 }

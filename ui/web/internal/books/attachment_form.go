@@ -11,19 +11,19 @@ import (
 )
 
 // postedAttached returns the description and the files of the posted form. A field that the form lacks is nil.
-func postedAttached(v *kit.Request) payments.Attached { return attachedIn(v.PostForm) }
+func postedAttached(r *kit.Request) payments.Attached { return attachedIn(r.PostForm) }
 
-func attachedIn(form url.Values) (w payments.Attached) {
+func attachedIn(form url.Values) (cmd payments.Attached) {
 	if form.Has("description") {
-		w = payments.Described(form.Get("description"))
+		cmd = payments.Described(form.Get("description"))
 	}
 	if form.Has(kit.AttachmentField) {
 		kept := slices.DeleteFunc(slices.Clone(form[kit.AttachmentField]), func(reference string) bool {
 			return reference == "" || slices.Contains(form["detach"], reference)
 		})
-		w.Attachments = &kept
+		cmd.Attachments = &kept
 	}
-	return w
+	return cmd
 }
 
 // attachmentForm is the data of the fields for a description and files.

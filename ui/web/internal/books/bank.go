@@ -147,20 +147,20 @@ func showBank(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
 }
 
-func declinePayout(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(banking.DeclinePayout{Payout: v.Typed("payout")}, v.Say("Payout declined."), "")
+func declinePayout(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(banking.DeclinePayout{Payout: r.Typed("payout")}, r.Say("Payout declined."), "")
 }
 
 func showBankAccountForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "bank-new", Title: "Add an account", Data: view.Units(pr.State)}, nil
 }
 
-func proposeBankAccount(v *kit.Request) (string, error) {
-	cmd := banking.ProposeBankAccount{Name: v.Typed("name"), Cash: v.Typed("kind") == "cash", Unit: v.Typed("unit"),
-		Currency: v.Typed("currency"), IBAN: v.Typed("iban"), BIC: v.Typed("bic"), Holder: v.Typed("holder"),
-		Number: v.Typed("number")}
-	cmd.Title = html.UnescapeString(string(v.Say("Account: {0}", template.HTML(html.EscapeString(cmd.Name)))))
-	return v.Propose(cmd, BankPath)
+func proposeBankAccount(r *kit.Request) (string, error) {
+	cmd := banking.ProposeBankAccount{Name: r.Typed("name"), Cash: r.Typed("kind") == "cash", Unit: r.Typed("unit"),
+		Currency: r.Typed("currency"), IBAN: r.Typed("iban"), BIC: r.Typed("bic"), Holder: r.Typed("holder"),
+		Number: r.Typed("number")}
+	cmd.Title = html.UnescapeString(string(r.Say("Account: {0}", template.HTML(html.EscapeString(cmd.Name)))))
+	return r.Propose(cmd, BankPath)
 }
 
 // bankAccountPage shows one account's entries, with the forms that sign them.
@@ -207,20 +207,20 @@ func showBankAccount(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "bank-account", Title: "Bank and cash", Data: d, Style: "bank"}, nil
 }
 
-func confirmBankEntries(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(banking.ConfirmBankEntries{Entries: v.PostForm["entry"]}, v.Say("Entries confirmed."), "")
+func confirmBankEntries(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(banking.ConfirmBankEntries{Entries: r.PostForm["entry"]}, r.Say("Entries confirmed."), "")
 }
 
-func enterBankLine(v *kit.Request) (string, error) {
-	cmd := banking.EnterBankLine{Account: v.PathValue("id"), Amount: v.Typed("amount"), Other: postedOther(v),
-		Day: v.Typed("day"), Out: v.Typed("direction") == "out", Opening: v.Typed("direction") == "opening",
-		EntryPurpose: postedPurpose(v)}
-	return v.SignAndConfirm(cmd, v.Say("Entry saved. It is booked once a second person confirms it."), "")
+func enterBankLine(r *kit.Request) (string, error) {
+	cmd := banking.EnterBankLine{Account: r.PathValue("id"), Amount: r.Typed("amount"), Other: postedOther(r),
+		Day: r.Typed("day"), Out: r.Typed("direction") == "out", Opening: r.Typed("direction") == "opening",
+		EntryPurpose: postedPurpose(r)}
+	return r.SignAndConfirm(cmd, r.Say("Entry saved. It is booked once a second person confirms it."), "")
 }
 
-func stateBankBalance(v *kit.Request) (string, error) {
-	cmd := banking.StateBankBalance{Account: v.PathValue("id"), Balance: v.Typed("balance"), Day: v.Typed("on")}
-	return v.SignAndConfirm(cmd, v.Say("Balance saved."), "")
+func stateBankBalance(r *kit.Request) (string, error) {
+	cmd := banking.StateBankBalance{Account: r.PathValue("id"), Balance: r.Typed("balance"), Day: r.Typed("on")}
+	return r.SignAndConfirm(cmd, r.Say("Balance saved."), "")
 }
 
 // showBankEntry shows one waiting or unidentified entry, to reassign or discard it.
@@ -237,16 +237,16 @@ func showBankEntry(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 	return kit.Page{Template: "bank-entry", Title: "Change entry", Data: d}, err
 }
 
-func assignBankEntry(v *kit.Request) (string, error) {
-	cmd := banking.AssignBankEntry{Entry: v.PathValue("entry"), Other: postedOther(v), Part: v.Typed("portion"),
-		EntryPurpose: postedPurpose(v)}
-	if rows := v.Typed("among"); rows != "" {
+func assignBankEntry(r *kit.Request) (string, error) {
+	cmd := banking.AssignBankEntry{Entry: r.PathValue("entry"), Other: postedOther(r), Part: r.Typed("portion"),
+		EntryPurpose: postedPurpose(r)}
+	if rows := r.Typed("among"); rows != "" {
 		cmd.Among = &payments.BatchFile{Table: []byte(rows)}
 	}
-	return v.SignAndConfirm(cmd, v.Say("Entry reassigned."), bankAccountPath(v.PathValue("id")))
+	return r.SignAndConfirm(cmd, r.Say("Entry reassigned."), bankAccountPath(r.PathValue("id")))
 }
 
-func discardBankEntry(v *kit.Request) (string, error) {
-	cmd := banking.DiscardBankEntries{Entries: []string{v.PathValue("entry")}}
-	return v.SignAndConfirm(cmd, v.Say("Entry discarded."), bankAccountPath(v.PathValue("id")))
+func discardBankEntry(r *kit.Request) (string, error) {
+	cmd := banking.DiscardBankEntries{Entries: []string{r.PathValue("entry")}}
+	return r.SignAndConfirm(cmd, r.Say("Entry discarded."), bankAccountPath(r.PathValue("id")))
 }

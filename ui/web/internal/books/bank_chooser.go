@@ -67,10 +67,10 @@ func payableBy(all []booksapi.Unpaid, account api.Who, unit, amount string) []bo
 }
 
 // postedOther returns the counter-account that a form names, by what is unpaid, a typed name or ticked debts.
-func postedOther(v *kit.Request) string {
-	category, account := splitPurpose(v.Typed("category"))
-	other := cmp.Or(account, v.Typed("pays"), v.Typed("other"), strings.Join(v.PostForm["debt"], ","))
-	if other == "" && category != "" && v.Typed("of-member") != "" { // a member's money has no category
+func postedOther(r *kit.Request) string {
+	category, account := splitPurpose(r.Typed("category"))
+	other := cmp.Or(account, r.Typed("pays"), r.Typed("other"), strings.Join(r.PostForm["debt"], ","))
+	if other == "" && category != "" && r.Typed("of-member") != "" { // a member's money has no category
 		return member.Treasury
 	}
 	return other

@@ -62,20 +62,20 @@ func showBankImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 }
 
 // statementRequest returns the import that a form describes.
-func statementRequest(v *kit.Request) (q booksapi.BankImportRequest, err error) {
+func statementRequest(r *kit.Request) (q booksapi.BankImportRequest, err error) {
 	q = booksapi.BankImportRequest{
-		Account: v.Typed("account"), Number: v.Typed("number"), Forget: v.Typed("forget") != "",
+		Account: r.Typed("account"), Number: r.Typed("number"), Forget: r.Typed("forget") != "",
 	}
 	q.Confirmed = true // the preview shows what a confirmation allows, and checkConfirmed requires it
-	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: v.Typed("dates"),
-		Decimal: v.Typed("decimals"), Signs: v.Typed("signs"), Sheet: v.PostForm.Get("sheet"),
-		Encoding: v.Typed("encoding")}
-	first := !v.PostForm.Has("described") // only a preview has the fields for names and categories
-	q.Names, q.Texts = first || v.Typed("names") != "", v.Typed("texts") != ""
+	q.Layout = bankfile.Layout{Columns: map[string]string{}, Words: map[string]string{}, Dates: r.Typed("dates"),
+		Decimal: r.Typed("decimals"), Signs: r.Typed("signs"), Sheet: r.PostForm.Get("sheet"),
+		Encoding: r.Typed("encoding")}
+	first := !r.PostForm.Has("described") // only a preview has the fields for names and categories
+	q.Names, q.Texts = first || r.Typed("names") != "", r.Typed("texts") != ""
 	q.Categories = map[string]string{}
 	q.MatchCategories = first
 	q.GuessMembers = true
-	for _, f := range v.PostedFields() {
+	for _, f := range r.PostedFields() {
 		kind, about, _ := strings.Cut(f.Name, "-")
 		value := strings.TrimSpace(f.Value)
 		switch line, err := strconv.Atoi(about); {
@@ -89,13 +89,13 @@ func statementRequest(v *kit.Request) (q booksapi.BankImportRequest, err error) 
 			word, _ := hex.DecodeString(about)
 			q.Categories[string(word)] = value
 		case err == nil && kind != "guessed":
-			q.Assign = append(q.Assign, postedChoice(v, line))
+			q.Assign = append(q.Assign, postedChoice(r, line))
 		}
 	}
-	q.File, err = shared.PostedImportFile(v, func(head []byte) (int64, error) {
+	q.File, err = shared.PostedImportFile(r, func(head []byte) (int64, error) {
 		return bankfile.MaxBytes, bankfile.TooLarge(head)
 	})
-	q.LimitMemory(v.Context())
+	q.LimitMemory(r.Context())
 	return q, err
 }
 
@@ -106,12 +106,12 @@ func readingChoices(q booksapi.BankImportRequest) string {
 
 // dropStaleChoices removes what the form says about lines if the file is now read differently, and reports that.
 // Their numbers may mean other lines now.
-func dropStaleChoices(v *kit.Request, q *booksapi.BankImportRequest) bool {
-	if shown := v.Typed("reading"); shown == "" || shown == readingChoices(*q) {
+func dropStaleChoices(r *kit.Request, q *booksapi.BankImportRequest) bool {
+	if shown := r.Typed("reading"); shown == "" || shown == readingChoices(*q) {
 		return false
 	}
 	q.Assign = nil
-	maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool {
+	maps.DeleteFunc(r.PostForm, func(name string, _ []string) bool {
 		kind, _, numbered := strings.Cut(name, "-")
 		return numbered && kind != "column" && kind != "word" && kind != "means"
 	})
@@ -119,8 +119,8 @@ func dropStaleChoices(v *kit.Request, q *booksapi.BankImportRequest) bool {
 }
 
 // postedChoice returns what the form says about a line. A typed account overrides one that is ticked as correct.
-func postedChoice(v *kit.Request, line int) booksapi.BankChoice {
-	typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(line)) }
+func postedChoice(r *kit.Request, line int) booksapi.BankChoice {
+	typed := func(name string) string { return r.Typed(name + "-" + strconv.Itoa(line)) }
 	category, other := splitPurpose(typed("category"))
 	if other = cmp.Or(other, typed("pays"), typed("to")); other == "" && typed("agree") != "" {
 		category = cmp.Or(category, typed("guessed"))
@@ -132,52 +132,52 @@ func postedChoice(v *kit.Request, line int) booksapi.BankChoice {
 
 // previewBankImport keeps the file and its preview for the page. If only an assignment is wrong, the preview is
 // made without the assignments, so that the user can correct them.
-func previewBankImport(v *kit.Request, q booksapi.BankImportRequest) error {
+func previewBankImport(r *kit.Request, q booksapi.BankImportRequest) error {
 	q.DryRun = true
-	preview, err := kit.Call(v, booksapi.BankImportRoute, q)
-	if shared.AsksEncoding(v, err) {
-		v.PostForm.Set("packed", kit.PackFile(q.File))
+	preview, err := kit.Call(r, booksapi.BankImportRoute, q)
+	if shared.AsksEncoding(r, err) {
+		r.PostForm.Set("packed", kit.PackFile(q.File))
 		return err
 	}
 	failed := err
 	if failed != nil && q.Assign != nil {
 		q.Assign = nil
-		preview, failed = kit.Call(v, booksapi.BankImportRoute, q)
+		preview, failed = kit.Call(r, booksapi.BankImportRoute, q)
 	}
 	upload := statementUpload{Choices: readingChoices(q)}
 	if failed == nil {
 		upload.Preview = &preview
 	} else {
 		q.Inspect = true
-		preview, failed = kit.Call(v, booksapi.BankImportRoute, q)
+		preview, failed = kit.Call(r, booksapi.BankImportRoute, q)
 	}
 	if failed == nil {
 		upload.Packed = kit.PackFile(q.File)
 		upload.Format = preview.Format
 		upload.BankReading = preview.Reading
 	}
-	v.Result = upload
+	r.Result = upload
 	return err
 }
 
-func previewStatement(v *kit.Request) (string, error) {
-	q, err := statementRequest(v)
+func previewStatement(r *kit.Request) (string, error) {
+	q, err := statementRequest(r)
 	if err != nil {
 		return "", err
 	}
-	dropStaleChoices(v, &q)
-	return kit.ShowAgain, previewBankImport(v, q)
+	dropStaleChoices(r, &q)
+	return kit.ShowAgain, previewBankImport(r, q)
 }
 
 // checkConfirmed fails if the statement may be for another account or has guesses, unless the user has confirmed that.
-func checkConfirmed(v *kit.Request, q booksapi.BankImportRequest) error {
+func checkConfirmed(r *kit.Request, q booksapi.BankImportRequest) error {
 	q.DryRun = true
-	switch preview, err := kit.Call(v, booksapi.BankImportRoute, q); {
+	switch preview, err := kit.Call(r, booksapi.BankImportRoute, q); {
 	case err != nil:
 		return err
-	case preview.Questioned && v.Typed("confirmed") != preview.Account.ID.String():
+	case preview.Questioned && r.Typed("confirmed") != preview.Account.ID.String():
 		return reason.New("bank/unconfirmed")
-	case v.Typed("guesses") == "" && hasOpenGuess(v, preview.Lines):
+	case r.Typed("guesses") == "" && hasOpenGuess(r, preview.Lines):
 		return reason.New("bank/guesses")
 	}
 	return nil
@@ -185,9 +185,9 @@ func checkConfirmed(v *kit.Request, q booksapi.BankImportRequest) error {
 
 func isGuess(l booksapi.BankLine) bool { return l.Guess }
 
-func hasOpenGuess(v *kit.Request, lines []booksapi.BankLine) bool {
+func hasOpenGuess(r *kit.Request, lines []booksapi.BankLine) bool {
 	return slices.ContainsFunc(lines, func(l booksapi.BankLine) bool {
-		return l.Guess && v.Typed("divided-"+strconv.Itoa(l.Line)) == ""
+		return l.Guess && r.Typed("divided-"+strconv.Itoa(l.Line)) == ""
 	})
 }
 
@@ -202,23 +202,23 @@ func (bankImportPage) IsDivided(l booksapi.BankLine) bool {
 func (d bankImportPage) HasGuesses() bool { return slices.ContainsFunc(d.Preview.Lines, isGuess) }
 
 // importStatement signs the import. Repeating it signs nothing, because the lines are then known.
-func importStatement(v *kit.Request) (string, error) {
-	q, err := statementRequest(v)
+func importStatement(r *kit.Request) (string, error) {
+	q, err := statementRequest(r)
 	if err != nil {
 		return "", err
 	}
-	if dropStaleChoices(v, &q) {
-		return kit.ShowAgain, previewBankImport(v, q)
+	if dropStaleChoices(r, &q) {
+		return kit.ShowAgain, previewBankImport(r, q)
 	}
 	var done booksapi.BankImportResponse
-	if err = checkConfirmed(v, q); err == nil {
-		done, err = api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, booksapi.BankImportRoute, q)
+	if err = checkConfirmed(r, q); err == nil {
+		done, err = api.Call(context.WithoutCancel(r.Context()), r.Backend.Client, booksapi.BankImportRoute, q)
 	}
 	if err != nil {
-		_ = previewBankImport(v, q) // the import's own error is the one to show
+		_ = previewBankImport(r, q) // the import's own error is the one to show
 		return "", err
 	}
-	v.SetConfirmation(v.Say("Statement imported."))
+	r.SetConfirmation(r.Say("Statement imported."))
 	return BankPath + "/" + done.Account.ID.String(), nil
 }
 

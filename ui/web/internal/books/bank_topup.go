@@ -57,12 +57,12 @@ func showTopUp(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return out, err
 }
 
-func postedPayout(v *kit.Request) banking.RequestPayout {
-	return banking.RequestPayout{Amount: v.Typed("amount"), Unit: v.Typed("unit")}
+func postedPayout(r *kit.Request) banking.RequestPayout {
+	return banking.RequestPayout{Amount: r.Typed("amount"), Unit: r.Typed("unit")}
 }
 
-func reviewPayout(v *kit.Request) (string, error) { return v.Review(postedPayout(v), nil) }
+func reviewPayout(r *kit.Request) (string, error) { return r.Review(postedPayout(r), nil) }
 
-func requestPayout(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(postedPayout(v), v.Say("Payout requested. A treasurer will send you the money."), "")
+func requestPayout(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(postedPayout(r), r.Say("Payout requested. A treasurer will send you the money."), "")
 }

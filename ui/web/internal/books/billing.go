@@ -38,17 +38,17 @@ func showBilling(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "billing", Title: "Bill clients", Data: d, Style: billingStyle}, err
 }
 
-func issueInvoices(v *kit.Request) (string, error) {
-	cmd := billing.IssueInvoices{Through: v.Typed("through"), Day: v.Typed("day"), Seen: v.Typed("seen")}
-	if shown := v.Typed("shown-day"); shown != "" && shown != cmd.Day {
+func issueInvoices(r *kit.Request) (string, error) {
+	cmd := billing.IssueInvoices{Through: r.Typed("through"), Day: r.Typed("day"), Seen: r.Typed("seen")}
+	if shown := r.Typed("shown-day"); shown != "" && shown != cmd.Day {
 		// Do fails too
-		all, _ := kit.Call(v, ordersapi.InvoiceDraftsRoute,
+		all, _ := kit.Call(r, ordersapi.InvoiceDraftsRoute,
 			booksapi.InvoiceDraftsRequest{Through: cmd.Through, Day: cmd.Day})
 		if slices.ContainsFunc(all.Drafts, isDatedOutOfOrder) {
 			return kit.ShowAgain, nil
 		}
 	}
-	_, err := v.Do(cmd)
+	_, err := r.Do(cmd)
 	return "/billing/print?day=" + url.QueryEscape(cmd.Day), err
 }
 
@@ -73,10 +73,10 @@ type draftPage struct {
 }
 
 // draftQuery returns the draft that the address selects.
-func draftQuery(v *kit.Request) billing.IssueInvoice {
+func draftQuery(r *kit.Request) billing.IssueInvoice {
 	return billing.IssueInvoice{
-		Client: v.PathValue("id"), Through: v.Query("through"), Extra: v.Query("extra") != "",
-		Later: v.URL.Query()["later"],
+		Client: r.PathValue("id"), Through: r.Query("through"), Extra: r.Query("extra") != "",
+		Later: r.URL.Query()["later"],
 	}
 }
 
@@ -128,10 +128,10 @@ func showReview[W any](
 }
 
 // typedRows returns the rows of the form, up to the last one that is in use.
-func typedRows(v *kit.Request) (all []billing.InvoiceLine) {
+func typedRows(r *kit.Request) (all []billing.InvoiceLine) {
 	used := 0
-	for i := 0; v.PostForm.Has("text-" + strconv.Itoa(i)); i++ {
-		typed := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i)) }
+	for i := 0; r.PostForm.Has("text-" + strconv.Itoa(i)); i++ {
+		typed := func(name string) string { return r.Typed(name + "-" + strconv.Itoa(i)) }
 		l := billing.InvoiceLine{
 			Text: typed("text"), Quantity: cmp.Or(typed("quantity"), "0"), Price: typed("price"), Tax: typed("tax"),
 			From: typed("from"), Until: typed("until"),
@@ -146,22 +146,22 @@ func typedRows(v *kit.Request) (all []billing.InvoiceLine) {
 	return all[:used]
 }
 
-func typedDraft(v *kit.Request) billing.IssueInvoice {
-	cmd := draftQuery(v)
-	cmd.Seen, cmd.Lines, cmd.Replace, cmd.Note = v.Typed("seen"), typedRows(v), true, v.Typed("note")
-	cmd.Day, cmd.Due, cmd.From, cmd.Until = v.Typed("day"), v.Typed("due"), v.Typed("from"), v.Typed("until")
-	cmd.Category = v.Typed("category")
+func typedDraft(r *kit.Request) billing.IssueInvoice {
+	cmd := draftQuery(r)
+	cmd.Seen, cmd.Lines, cmd.Replace, cmd.Note = r.Typed("seen"), typedRows(r), true, r.Typed("note")
+	cmd.Day, cmd.Due, cmd.From, cmd.Until = r.Typed("day"), r.Typed("due"), r.Typed("from"), r.Typed("until")
+	cmd.Category = r.Typed("category")
 	return cmd
 }
 
-func reviewInvoiceDraft(v *kit.Request) (string, error) { return v.Review(typedDraft(v), nil) }
+func reviewInvoiceDraft(r *kit.Request) (string, error) { return r.Review(typedDraft(r), nil) }
 
-func issueInvoice(v *kit.Request) (string, error) { return v.SignAndOpen("/invoices/", typedDraft(v)) }
+func issueInvoice(r *kit.Request) (string, error) { return r.SignAndOpen("/invoices/", typedDraft(r)) }
 
-func waiveInvoice(v *kit.Request) (string, error) {
-	cmd := draftQuery(v)
-	cmd.Seen, cmd.Waive = v.Typed("seen"), true
-	return v.SignAndOpen("/invoices/", cmd)
+func waiveInvoice(r *kit.Request) (string, error) {
+	cmd := draftQuery(r)
+	cmd.Seen, cmd.Waive = r.Typed("seen"), true
+	return r.SignAndOpen("/invoices/", cmd)
 }
 
 func showCreditForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -179,16 +179,16 @@ func showCreditForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 	return kit.Page{Template: "billing-credit", Title: "Correct invoice", Data: d, Style: billingStyle}, err
 }
 
-func typedCredit(v *kit.Request) billing.CreditInvoice {
+func typedCredit(r *kit.Request) billing.CreditInvoice {
 	return billing.CreditInvoice{
-		Invoice: v.PathValue("id"), Amount: v.Typed("amount"), Tax: v.Typed("tax"), Note: v.Typed("note"),
-		Day: v.Typed("day"), Rebill: v.Typed("how") == "rebill", WriteOff: v.Typed("how") == "write-off",
-		Number: v.EditedText("number"),
+		Invoice: r.PathValue("id"), Amount: r.Typed("amount"), Tax: r.Typed("tax"), Note: r.Typed("note"),
+		Day: r.Typed("day"), Rebill: r.Typed("how") == "rebill", WriteOff: r.Typed("how") == "write-off",
+		Number: r.EditedText("number"),
 	}
 }
 
-func reviewCredit(v *kit.Request) (string, error) { return v.Review(typedCredit(v), nil) }
+func reviewCredit(r *kit.Request) (string, error) { return r.Review(typedCredit(r), nil) }
 
-func creditInvoice(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/invoices/", typedCredit(v))
+func creditInvoice(r *kit.Request) (string, error) {
+	return r.SignAndOpen("/invoices/", typedCredit(r))
 }

@@ -16,13 +16,13 @@ func showBillingSetup(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "billing-setup", Title: "Invoice settings", Data: d}, err
 }
 
-func saveBillingSetup(v *kit.Request) (string, error) {
+func saveBillingSetup(r *kit.Request) (string, error) {
 	cmd := billing.SetUpBilling{
-		Name: v.Edited("name"), Address: v.Edited("address"), TaxNumber: v.Edited("tax_number"),
-		Footer: v.Edited("footer"), Exemption: v.Edited("exemption"), Next: v.Edited("next"),
-		Paper: v.EditedText("paper"),
+		Name: r.Edited("name"), Address: r.Edited("address"), TaxNumber: r.Edited("tax_number"),
+		Footer: r.Edited("footer"), Exemption: r.Edited("exemption"), Next: r.Edited("next"),
+		Paper: r.EditedText("paper"),
 	}
-	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), billingPath)
+	return r.SignAndConfirm(cmd, r.Say("Saved. This applies to future invoices."), billingPath)
 }
 
 // termsPage has a client's fees, prices and tax.
@@ -44,25 +44,25 @@ func showBillingTerms(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "billing-terms", Title: "Fees and prices", Data: d, Style: billingStyle}, err
 }
 
-func saveBillingTerms(v *kit.Request) (string, error) {
+func saveBillingTerms(r *kit.Request) (string, error) {
 	cmd := billing.SetBillingTerms{
-		Client: v.PathValue("id"), Service: v.Edited("service"), Tax: v.Edited("tax"), Exemption: v.Edited("exemption"),
+		Client: r.PathValue("id"), Service: r.Edited("service"), Tax: r.Edited("tax"), Exemption: r.Edited("exemption"),
 	}
-	if v.PostForm.Has("tax") {
-		cmd.Inclusive = v.EditedCheckbox("inclusive")
+	if r.PostForm.Has("tax") {
+		cmd.Inclusive = r.EditedCheckbox("inclusive")
 	}
-	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), "")
+	return r.SignAndConfirm(cmd, r.Say("Saved. This applies to future invoices."), "")
 }
 
-func setClientPrice(v *kit.Request) (string, error) {
+func setClientPrice(r *kit.Request) (string, error) {
 	cmd := billing.SetClientPrice{
-		Client: v.PathValue("id"), Text: v.Typed("text"), Amount: v.Typed("amount"), Per: v.Typed("per"),
-		From: v.Typed("from"), Tax: v.Typed("tax"), Who: v.PostForm["who"],
+		Client: r.PathValue("id"), Text: r.Typed("text"), Amount: r.Typed("amount"), Per: r.Typed("per"),
+		From: r.Typed("from"), Tax: r.Typed("tax"), Who: r.PostForm["who"],
 	}
-	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), "")
+	return r.SignAndConfirm(cmd, r.Say("Saved. This applies to future invoices."), "")
 }
 
-func removeClientPrice(v *kit.Request) (string, error) {
-	return v.Sign(billing.SetClientPrice{Client: v.PathValue("id"), Text: v.Typed("text"), Remove: true,
-		From: cmp.Or(v.Typed("month"), "1970-01")}) // where a price without a start is stored
+func removeClientPrice(r *kit.Request) (string, error) {
+	return r.Sign(billing.SetClientPrice{Client: r.PathValue("id"), Text: r.Typed("text"), Remove: true,
+		From: cmp.Or(r.Typed("month"), "1970-01")}) // where a price without a start is stored
 }

@@ -29,15 +29,15 @@ func showPeriods(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "periods", Title: "Accounting periods", Data: d, Live: "periods", Style: "books"}, err
 }
 
-func proposePeriods(v *kit.Request) (string, error) {
-	months, err := v.OptionalNumber("months") // the rules refuse 0
+func proposePeriods(r *kit.Request) (string, error) {
+	months, err := r.OptionalNumber("months") // the rules refuse 0
 	if err != nil {
 		return "", err
 	}
 	cmd := books.ProposePeriods{
-		Title: v.Language.Say("Accounting periods"), First: v.Typed("first"), Months: months,
+		Title: r.Language.Say("Accounting periods"), First: r.Typed("first"), Months: months,
 	}
-	return v.Propose(cmd, "/books/periods")
+	return r.Propose(cmd, "/books/periods")
 }
 
 // periodPage shows one period, with the form for an auditor or a teller.
@@ -65,13 +65,13 @@ func showPeriod(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "period", Title: "Accounting period", Data: d, Style: "books"}, err
 }
 
-func closePeriod(v *kit.Request) (string, error) {
-	return v.Sign(books.ClosePeriod{Period: v.PathValue("id"), Early: true})
+func closePeriod(r *kit.Request) (string, error) {
+	return r.Sign(books.ClosePeriod{Period: r.PathValue("id"), Early: true})
 }
 
-func signPeriod(v *kit.Request) (string, error) {
-	cmd := books.SignPeriod{Period: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note")}
-	return v.SignAndConfirm(cmd, v.Say("You have signed the books."), "")
+func signPeriod(r *kit.Request) (string, error) {
+	cmd := books.SignPeriod{Period: r.PathValue("id"), Digest: r.Typed("digest"), Note: r.Typed("note")}
+	return r.SignAndConfirm(cmd, r.Say("You have signed the books."), "")
 }
 
 // Day formats the first or last day of a period.

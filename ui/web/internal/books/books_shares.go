@@ -88,35 +88,35 @@ func loadSharesReview(pr *api.Presenter, r *kit.Request, page sharesPage) (d sha
 	return d, err
 }
 
-func sharesCommand(v *kit.Request) (command.Command, error) {
-	class, count := v.Typed("class"), v.Typed("count")
-	switch v.Typed("action") {
+func sharesCommand(r *kit.Request) (command.Command, error) {
+	class, count := r.Typed("class"), r.Typed("count")
+	switch r.Typed("action") {
 	case "buy":
-		return books.BuyShares{Class: class, Count: count, Price: v.Typed("price")}, nil
+		return books.BuyShares{Class: class, Count: count, Price: r.Typed("price")}, nil
 	case "transfer":
-		return books.TransferShares{Class: class, Count: count, Who: v.Typed("to")}, nil
+		return books.TransferShares{Class: class, Count: count, Who: r.Typed("to")}, nil
 	case "return":
-		return books.ReturnShares{Class: class, Count: count, Gift: v.Typed("gift") != ""}, nil
+		return books.ReturnShares{Class: class, Count: count, Gift: r.Typed("gift") != ""}, nil
 	}
 	return nil, reason.New("request/field", "action")
 }
 
-func reviewShares(v *kit.Request) (string, error) { return v.Review(sharesCommand(v)) }
+func reviewShares(r *kit.Request) (string, error) { return r.Review(sharesCommand(r)) }
 
-func signShares(v *kit.Request) (string, error) {
-	cmd, err := sharesCommand(v)
+func signShares(r *kit.Request) (string, error) {
+	cmd, err := sharesCommand(r)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(cmd, v.Say("Your shares have been updated."), "")
+	return r.SignAndConfirm(cmd, r.Say("Your shares have been updated."), "")
 }
 
 // recordShares signs or withdraws a transfer or notice for a holder who cannot sign.
-func recordShares(v *kit.Request) (string, error) {
-	do := v.Typed("do")
-	holder := v.Typed("holder")
-	class := v.Typed("class")
-	count := v.Typed("count")
+func recordShares(r *kit.Request) (string, error) {
+	do := r.Typed("do")
+	holder := r.Typed("holder")
+	class := r.Typed("class")
+	count := r.Typed("count")
 	if holder == "" {
 		return "", reason.New("request/field", "holder")
 	}
@@ -124,12 +124,12 @@ func recordShares(v *kit.Request) (string, error) {
 		count = "0"
 	}
 	var cmd command.Command = books.ReturnShares{
-		Holder: holder, Class: class, Count: count, Gift: v.Typed("gift") != "",
+		Holder: holder, Class: class, Count: count, Gift: r.Typed("gift") != "",
 	}
-	if to := v.Typed("to"); do == "transfer" || (do == "withdraw" && to != "") {
+	if to := r.Typed("to"); do == "transfer" || (do == "withdraw" && to != "") {
 		cmd = books.TransferShares{Holder: holder, Class: class, Count: count, Who: to}
 	}
-	return v.SignAndConfirm(cmd, v.Say("Recorded for the shareholder."), "")
+	return r.SignAndConfirm(cmd, r.Say("Recorded for the shareholder."), "")
 }
 
 // ShareField returns what was posted in a field of the shares form for one action and class, or before.

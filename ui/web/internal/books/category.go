@@ -128,22 +128,22 @@ func (f booksHelpers) SplitForm(all []booksapi.Category, before []booksapi.Categ
 func isZeroRated(p booksapi.CategoryPart) bool { return p.Category.Code == string(category.ZeroRated) }
 
 // postedCategories reads the fields of a [splitForm]. It returns nil if the form has none.
-func postedCategories(v *kit.Request) *[]string {
-	if !v.PostForm.Has("category") && !v.PostForm.Has("part-1") {
+func postedCategories(r *kit.Request) *[]string {
+	if !r.PostForm.Has("category") && !r.PostForm.Has("part-1") {
 		return nil
 	}
-	main, _ := splitPurpose(v.Typed("category"))
+	main, _ := splitPurpose(r.Typed("category"))
 	all := []string{main}
 	for i := 1; i < category.MaxParts; i++ {
-		code, amount := v.Typed("category-"+strconv.Itoa(i)), v.Typed("part-"+strconv.Itoa(i))
+		code, amount := r.Typed("category-"+strconv.Itoa(i)), r.Typed("part-"+strconv.Itoa(i))
 		if amount != "" {
 			all = append(all, code+"="+amount)
 		} else if code != "" {
 			all = append(all, code)
 		}
 	}
-	if v.PostForm.Has("tax") { // the form shows an entry's tax, so an empty field removes it
-		all = append(all, v.Typed("tax")+"%")
+	if r.PostForm.Has("tax") { // the form shows an entry's tax, so an empty field removes it
+		all = append(all, r.Typed("tax")+"%")
 	}
 	return &all
 }
@@ -153,9 +153,9 @@ func showCategories(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "category-list", Title: "Categories", Data: d}, err
 }
 
-func addCategory(v *kit.Request) (string, error) {
-	cmd := accounts.AddCategory{Name: v.Typed("name"), Kind: v.Typed("kind"), Number: v.Typed("number")}
-	return v.SignAndConfirm(cmd, v.Say("Category saved."), "")
+func addCategory(r *kit.Request) (string, error) {
+	cmd := accounts.AddCategory{Name: r.Typed("name"), Kind: r.Typed("kind"), Number: r.Typed("number")}
+	return r.SignAndConfirm(cmd, r.Say("Category saved."), "")
 }
 
 func showCategory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -169,12 +169,12 @@ func showCategory(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // editCategory renames a category only if its name was edited, so that a standard one stays translated.
-func editCategory(v *kit.Request) (string, error) {
+func editCategory(r *kit.Request) (string, error) {
 	cmd := accounts.EditCategory{
-		Category: v.PathValue("id"), Name: v.Edited("name"), Number: v.Edited("number"),
-		Hidden: v.EditedCheckbox("hidden"),
+		Category: r.PathValue("id"), Name: r.Edited("name"), Number: r.Edited("number"),
+		Hidden: r.EditedCheckbox("hidden"),
 	}
-	return v.SignAndConfirm(cmd, v.Say("Category saved."), categoriesPath)
+	return r.SignAndConfirm(cmd, r.Say("Category saved."), categoriesPath)
 }
 
 // includedRate returns the percentage that yields exactly these parts from one category, or "" if there is none.

@@ -16,10 +16,10 @@ import (
 )
 
 // postedPurpose reads the fields of the template "purpose-fields".
-func postedPurpose(v *kit.Request) banking.EntryPurpose {
+func postedPurpose(r *kit.Request) banking.EntryPurpose {
 	return banking.EntryPurpose{
-		Categories: postedCategories(v), Shares: v.Typed("shares"), Returned: v.Typed("returned") != "",
-		Attached: postedAttached(v),
+		Categories: postedCategories(r), Shares: r.Typed("shares"), Returned: r.Typed("returned") != "",
+		Attached: postedAttached(r),
 	}
 }
 
@@ -46,10 +46,10 @@ func showBookEntries(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) 
 	return kit.Page{Template: "category-entries", Title: "Entries and corrections", Data: d}, err
 }
 
-func addBookEntry(v *kit.Request) (string, error) {
-	return v.SignAndOpen(entriesPath+"/", banking.AddBookEntry{
-		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("from"), To: v.Typed("to"), Day: v.Typed("day"),
-		Fund: v.Typed("fund"), Attached: postedAttached(v),
+func addBookEntry(r *kit.Request) (string, error) {
+	return r.SignAndOpen(entriesPath+"/", banking.AddBookEntry{
+		Amount: r.Typed("amount"), Unit: r.Typed("unit"), From: r.Typed("from"), To: r.Typed("to"), Day: r.Typed("day"),
+		Fund: r.Typed("fund"), Attached: postedAttached(r),
 	})
 }
 
@@ -83,33 +83,33 @@ func showBookEntry(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	return kit.Page{Template: "category-entry", Title: "Entry in the books", Data: d}, err
 }
 
-func correctBookEntry(v *kit.Request) (string, error) {
-	cmd := banking.CorrectBookEntry{Entry: v.PathValue("id"), Other: postedOther(v), EntryPurpose: postedPurpose(v)}
-	return signCorrection(v, cmd, "")
+func correctBookEntry(r *kit.Request) (string, error) {
+	cmd := banking.CorrectBookEntry{Entry: r.PathValue("id"), Other: postedOther(r), EntryPurpose: postedPurpose(r)}
+	return signCorrection(r, cmd, "")
 }
 
-func reverseBookEntry(v *kit.Request) (string, error) {
-	return signCorrection(v, banking.ReverseBookEntry{Entry: v.PathValue("id"), Reason: v.Typed("reason")}, "")
+func reverseBookEntry(r *kit.Request) (string, error) {
+	return signCorrection(r, banking.ReverseBookEntry{Entry: r.PathValue("id"), Reason: r.Typed("reason")}, "")
 }
 
-func replaceOpening(v *kit.Request) (string, error) {
+func replaceOpening(r *kit.Request) (string, error) {
 	cmd := banking.EnterBankLine{
-		Account: v.Typed("account"), Amount: v.Typed("amount"), Out: v.Typed("overdrawn") != "", Day: v.Typed("day"),
+		Account: r.Typed("account"), Amount: r.Typed("amount"), Out: r.Typed("overdrawn") != "", Day: r.Typed("day"),
 		Opening: true,
 	}
-	return signCorrection(v, cmd, bankAccountPath(cmd.Account))
+	return signCorrection(r, cmd, bankAccountPath(cmd.Account))
 }
 
-func signCorrection(v *kit.Request, cmd command.Command, next string) (string, error) {
-	return v.SignAndConfirm(cmd, v.Say("Correction saved. A second person must confirm it."), next)
+func signCorrection(r *kit.Request, cmd command.Command, next string) (string, error) {
+	return r.SignAndConfirm(cmd, r.Say("Correction saved. A second person must confirm it."), next)
 }
 
-func reviewBookEntry(v *kit.Request) (string, error) {
-	return v.Sign(banking.ReviewBookEntry{ID: v.Typed("id"), Discard: v.Typed("do") == "discard"})
+func reviewBookEntry(r *kit.Request) (string, error) {
+	return r.Sign(banking.ReviewBookEntry{ID: r.Typed("id"), Discard: r.Typed("do") == "discard"})
 }
 
-func answerEntryCorrection(v *kit.Request) (string, error) {
-	return v.Sign(banking.AnswerEntryCorrection{ID: v.Typed("id"), Object: v.Typed("do") == "object"})
+func answerEntryCorrection(r *kit.Request) (string, error) {
+	return r.Sign(banking.AnswerEntryCorrection{ID: r.Typed("id"), Object: r.Typed("do") == "object"})
 }
 
 // entryCorrection is a correction on a [bookEntryPage].

@@ -121,10 +121,10 @@ func carriedFields(form url.Values) (all []kit.Field) {
 }
 
 // postedLegs returns the legs that are not blank, and the number of the last such row.
-func postedLegs(v *kit.Request) (legs []payments.JournalLeg, rows int) {
+func postedLegs(r *kit.Request) (legs []payments.JournalLeg, rows int) {
 	for i := 1; i <= fund.MaxLegs; i++ {
 		n := strconv.Itoa(i)
-		leg := payments.JournalLeg{From: v.Typed("from-" + n), To: v.Typed("to-" + n), Amount: v.Typed("amount-" + n)}
+		leg := payments.JournalLeg{From: r.Typed("from-" + n), To: r.Typed("to-" + n), Amount: r.Typed("amount-" + n)}
 		if leg != (payments.JournalLeg{}) {
 			legs, rows = append(legs, leg), i
 		}
@@ -133,36 +133,36 @@ func postedLegs(v *kit.Request) (legs []payments.JournalLeg, rows int) {
 }
 
 // batchCommand reads a posted [batchForm]. It moves an uploaded file into the form's fields.
-func batchCommand(v *kit.Request) (command.Command, error) {
-	file := payments.BatchFile{Again: v.Typed("again") != ""}
-	if v.URL.Path == "/bills/import" {
+func batchCommand(r *kit.Request) (command.Command, error) {
+	file := payments.BatchFile{Again: r.Typed("again") != ""}
+	if r.URL.Path == "/bills/import" {
 		var err error
-		if file.Table, file.Layout, err = shared.CarryTable(v); err != nil {
+		if file.Table, file.Layout, err = shared.CarryTable(r); err != nil {
 			return nil, err
 		}
 	}
-	if v.Typed("kind") == "journal" {
-		legs, _ := postedLegs(v)
-		return payments.ProposeJournal{Note: v.Typed("note"), Unit: v.Typed("unit"), Legs: legs, BatchFile: file}, nil
+	if r.Typed("kind") == "journal" {
+		legs, _ := postedLegs(r)
+		return payments.ProposeJournal{Note: r.Typed("note"), Unit: r.Typed("unit"), Legs: legs, BatchFile: file}, nil
 	}
 	cmd := payments.SendBill{
-		Note: v.Typed("note"), Unit: v.Typed("unit"), To: v.Typed("to"), Amount: v.Typed("amount"), BatchFile: file,
-		Everyone: v.Typed("amount") != "", Day: v.Typed("day"), Category: v.Typed("category"),
+		Note: r.Typed("note"), Unit: r.Typed("unit"), To: r.Typed("to"), Amount: r.Typed("amount"), BatchFile: file,
+		Everyone: r.Typed("amount") != "", Day: r.Typed("day"), Category: r.Typed("category"),
 	}
-	for _, f := range v.FilledFields("owes-") {
+	for _, f := range r.FilledFields("owes-") {
 		cmd.Lines = append(cmd.Lines, payments.BillLine{Who: f.Name, Amount: f.Value})
 	}
 	return cmd, nil
 }
 
-func reviewBatch(v *kit.Request) (string, error) { return v.Review(batchCommand(v)) }
+func reviewBatch(r *kit.Request) (string, error) { return r.Review(batchCommand(r)) }
 
-func sendBatch(v *kit.Request) (string, error) {
-	cmd, err := batchCommand(v)
+func sendBatch(r *kit.Request) (string, error) {
+	cmd, err := batchCommand(r)
 	if err != nil {
 		return "", err
 	}
-	made, err := v.Do(cmd)
+	made, err := r.Do(cmd)
 	if _, isBill := cmd.(payments.SendBill); isBill {
 		return "/bills/" + made.ID.String(), err
 	}

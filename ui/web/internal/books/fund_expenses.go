@@ -58,18 +58,18 @@ func showExpenseForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 	return kit.Page{Template: "expense-new", Title: "Claim an expense", Style: "funds", Data: d}, err
 }
 
-func claimExpense(v *kit.Request) (string, error) {
+func claimExpense(r *kit.Request) (string, error) {
 	cmd := payments.ClaimExpense{
-		Amount: v.Typed("amount"), Unit: v.Typed("unit"), Note: v.Typed("note"), Fund: v.Typed("fund"),
-		Payee: v.Typed("payee"), Day: v.Typed("day"), Attached: postedAttached(v),
+		Amount: r.Typed("amount"), Unit: r.Typed("unit"), Note: r.Typed("note"), Fund: r.Typed("fund"),
+		Payee: r.Typed("payee"), Day: r.Typed("day"), Attached: postedAttached(r),
 	}
-	if categories := postedCategories(v); categories != nil {
+	if categories := postedCategories(r); categories != nil {
 		cmd.Categories = *categories
 	}
-	if photos := shared.PhotosToKeep(v); photos != nil {
+	if photos := shared.PhotosToKeep(r); photos != nil {
 		cmd.Receipts = *photos
 	}
-	return v.SignAndOpen("/expenses/", cmd)
+	return r.SignAndOpen("/expenses/", cmd)
 }
 
 func showExpenseClaim(pr *api.Presenter, r *kit.Request) (kit.Page, error) {

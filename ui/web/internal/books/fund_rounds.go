@@ -17,11 +17,11 @@ func showBudgetRound(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "round", Title: "Budget round", Style: "funds", Data: d}, err
 }
 
-func pledgeInRound(v *kit.Request) (string, error) {
-	cmd := payments.PledgeInRound{Round: v.PathValue("id")}
-	for _, project := range v.PostForm["project"] {
+func pledgeInRound(r *kit.Request) (string, error) {
+	cmd := payments.PledgeInRound{Round: r.PathValue("id")}
+	for _, project := range r.PostForm["project"] {
 		cmd.Pledges = append(cmd.Pledges,
-			payments.ProjectPledge{Project: project, Amount: v.Typed("pledge-" + project)})
+			payments.ProjectPledge{Project: project, Amount: r.Typed("pledge-" + project)})
 	}
-	return v.SignAndConfirm(cmd, v.Say("Your pledges have been saved."), "")
+	return r.SignAndConfirm(cmd, r.Say("Your pledges have been saved."), "")
 }

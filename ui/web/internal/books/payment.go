@@ -113,24 +113,24 @@ func (d paymentPage) ExceedsAvailable() bool {
 }
 
 // acceptShown accepts the page's payment, or pays its request.
-func acceptShown(v *kit.Request) (string, error) {
-	return v.Sign(payments.Accept{Payment: v.PathValue("id")})
+func acceptShown(r *kit.Request) (string, error) {
+	return r.Sign(payments.Accept{Payment: r.PathValue("id")})
 }
 
-func declineShown(v *kit.Request) (string, error) {
-	return v.Sign(payments.Decline{Payment: v.PathValue("id"), Note: v.Typed("why"), Message: v.Typed("message")})
+func declineShown(r *kit.Request) (string, error) {
+	return r.Sign(payments.Decline{Payment: r.PathValue("id"), Note: r.Typed("why"), Message: r.Typed("message")})
 }
 
-func cancelShown(v *kit.Request) (string, error) {
-	return v.Sign(payments.Cancel{Payment: v.PathValue("id")})
+func cancelShown(r *kit.Request) (string, error) {
+	return r.Sign(payments.Cancel{Payment: r.PathValue("id")})
 }
 
 // refundPayment returns all or part of a received payment with a new payment, and leads to that one.
-func refundPayment(v *kit.Request) (string, error) {
-	if shared.NeedsHoursEcho(v) {
+func refundPayment(r *kit.Request) (string, error) {
+	if shared.NeedsHoursEcho(r) {
 		return kit.ShowAgain, nil
 	}
-	cmd := payments.Reverse{Payment: v.PathValue("id"), Amount: v.Typed("amount"), Note: v.Typed("why"),
-		Message: v.Typed("message")}
-	return v.SignAndOpen("/payments/", cmd)
+	cmd := payments.Reverse{Payment: r.PathValue("id"), Amount: r.Typed("amount"), Note: r.Typed("why"),
+		Message: r.Typed("message")}
+	return r.SignAndOpen("/payments/", cmd)
 }

@@ -161,16 +161,16 @@ func showUnpaid(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // cancelListed cancels the unanswered payment or request that the form names.
-func cancelListed(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(payments.Cancel{Payment: v.Typed("id")}, v.Say("Cancelled. No money was moved."), "")
+func cancelListed(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(payments.Cancel{Payment: r.Typed("id")}, r.Say("Cancelled. No money was moved."), "")
 }
 
 // enableAutoAccept sets the auto-accept rule for one currency. The field "from" has one payer per line, and is empty
 // for everyone.
-func enableAutoAccept(v *kit.Request) (string, error) {
-	cmd := payments.AcceptAlways{Max: v.Typed("max"), Unit: v.Typed("unit")}
-	err := v.ReadView(func(pr *api.Presenter) error {
-		for _, line := range v.TypedLines("from") {
+func enableAutoAccept(r *kit.Request) (string, error) {
+	cmd := payments.AcceptAlways{Max: r.Typed("max"), Unit: r.Typed("unit")}
+	err := r.ReadView(func(pr *api.Presenter) error {
+		for _, line := range r.TypedLines("from") {
 			who, err := findAccount(pr, line)
 			if err != nil {
 				return err
@@ -182,5 +182,5 @@ func enableAutoAccept(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }

@@ -268,33 +268,33 @@ func (d payPage) formURL(path, to string) string {
 }
 
 // paymentCommand returns the payment or the request that the posted form describes.
-func paymentCommand(v *kit.Request) (command.Command, error) {
-	cmd := payments.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), For: v.Typed("for"),
-		Note: v.Typed("note"), Message: v.Typed("message"), Day: v.Typed("day")}
-	if v.Typed("gift") != "" {
+func paymentCommand(r *kit.Request) (command.Command, error) {
+	cmd := payments.Pay{Who: r.Typed("to"), Amount: r.Typed("amount"), Unit: r.Typed("unit"), For: r.Typed("for"),
+		Note: r.Typed("note"), Message: r.Typed("message"), Day: r.Typed("day")}
+	if r.Typed("gift") != "" {
 		cmd.For = view.Gift
 	}
-	err := v.ReadView(func(pr *api.Presenter) error {
-		if v.URL.Path != requestPaymentPath && isAddress(pr, cmd.Who) {
+	err := r.ReadView(func(pr *api.Presenter) error {
+		if r.URL.Path != requestPaymentPath && isAddress(pr, cmd.Who) {
 			return nil
 		}
 		who, err := findAccount(pr, cmd.Who)
 		cmd.Who = who.ID.String()
 		return err
 	})
-	if v.URL.Path == requestPaymentPath {
+	if r.URL.Path == requestPaymentPath {
 		return payments.Request(cmd), err
 	}
 	return cmd, err
 }
 
-func reviewPayment(v *kit.Request) (string, error) { return v.Review(paymentCommand(v)) }
+func reviewPayment(r *kit.Request) (string, error) { return r.Review(paymentCommand(r)) }
 
 // sendPayment signs the payment or the request, and leads to its page.
-func sendPayment(v *kit.Request) (string, error) {
-	cmd, err := paymentCommand(v)
+func sendPayment(r *kit.Request) (string, error) {
+	cmd, err := paymentCommand(r)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/payments/", cmd)
+	return r.SignAndOpen("/payments/", cmd)
 }

@@ -167,16 +167,16 @@ func showInstalmentForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err er
 }
 
 // payInstalment pays all or part of a budget item, and leads to the payment.
-func payInstalment(v *kit.Request) (string, error) {
-	line, err := strconv.ParseUint(v.Typed("line"), 10, 32)
+func payInstalment(r *kit.Request) (string, error) {
+	line, err := strconv.ParseUint(r.Typed("line"), 10, 32)
 	if err != nil {
-		return "", reason.New("request/number", "line", v.Typed("line"))
+		return "", reason.New("request/number", "line", r.Typed("line"))
 	}
-	if shared.NeedsHoursEcho(v) {
+	if shared.NeedsHoursEcho(r) {
 		return kit.ShowAgain, nil
 	}
-	made, err := v.Do(payments.PayInstalment{Proposal: v.Typed("of"), Line: uint32(line), Amount: v.Typed("amount"),
-		Note: v.Typed("note"), Early: v.Typed("early") != "", Overdraw: v.Typed("overdraw") != ""})
+	made, err := r.Do(payments.PayInstalment{Proposal: r.Typed("of"), Line: uint32(line), Amount: r.Typed("amount"),
+		Note: r.Typed("note"), Early: r.Typed("early") != "", Overdraw: r.Typed("overdraw") != ""})
 	if err != nil || made.Payment == nil {
 		return "/treasury", err
 	}

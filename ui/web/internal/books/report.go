@@ -73,13 +73,13 @@ func (d financialReportPage) TradingURL() string {
 }
 
 // downloadLedger streams the whole ledger to the browser.
-func downloadLedger(v *kit.Request) (string, error) {
-	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
+func downloadLedger(r *kit.Request) (string, error) {
+	if err := r.ReadView(kit.CheckShowsEveryone); err != nil {
 		return "", err
 	}
-	q := booksapi.LedgerFileRequest{Format: v.Typed("format")}
-	to := &kit.DownloadWriter{Request: v, Name: q.FileName()}
-	_, err := api.Fetch(v.Context(), v.Backend.Client, booksapi.LedgerFileRoute, q, to)
+	q := booksapi.LedgerFileRequest{Format: r.Typed("format")}
+	to := &kit.DownloadWriter{Request: r, Name: q.FileName()}
+	_, err := api.Fetch(r.Context(), r.Backend.Client, booksapi.LedgerFileRoute, q, to)
 	return to.Finish(err)
 }
 

@@ -36,8 +36,8 @@ func newAnnualPage(pr *api.Presenter, scope booksapi.ReportScope, report any) an
 	return d
 }
 
-func yearReportQuery(v *kit.Request) booksapi.YearReportRequest {
-	return booksapi.YearReportRequest{Year: v.Query("year"), Unit: v.Query("unit")}
+func yearReportQuery(r *kit.Request) booksapi.YearReportRequest {
+	return booksapi.YearReportRequest{Year: r.Query("year"), Unit: r.Query("unit")}
 }
 
 func showAnnualAccounts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -112,12 +112,12 @@ func (d annualTable) Cells(f booksapi.ReportFigure) []annualCell {
 }
 
 // downloadAccounts streams a year's books to the browser.
-func downloadAccounts(v *kit.Request) (string, error) {
-	if err := v.ReadView(kit.CheckShowsEveryone); err != nil {
+func downloadAccounts(r *kit.Request) (string, error) {
+	if err := r.ReadView(kit.CheckShowsEveryone); err != nil {
 		return "", err
 	}
-	q := booksapi.AccountsFileRequest{Format: v.Typed("format"), Year: v.Typed("year"), Unit: v.Typed("unit")}
-	to := &kit.DownloadWriter{Request: v, Name: q.FileName()}
-	_, err := api.Fetch(v.Context(), v.Backend.Client, booksapi.AccountsFileRoute, q, to)
+	q := booksapi.AccountsFileRequest{Format: r.Typed("format"), Year: r.Typed("year"), Unit: r.Typed("unit")}
+	to := &kit.DownloadWriter{Request: r, Name: q.FileName()}
+	_, err := api.Fetch(r.Context(), r.Backend.Client, booksapi.AccountsFileRoute, q, to)
 	return to.Finish(err)
 }

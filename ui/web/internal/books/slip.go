@@ -61,9 +61,9 @@ func showSlips(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "slips", Title: "Paper slips", Style: "slips", Data: d, Related: notes}, err
 }
 
-func acceptSlips(v *kit.Request) (string, error) {
-	cmd := payments.AcceptSlips{Payments: v.PostForm["payment"]}
-	return v.SignAndConfirm(cmd, v.Say("Payments accepted: {0}.", len(cmd.Payments)), slipsPath)
+func acceptSlips(r *kit.Request) (string, error) {
+	cmd := payments.AcceptSlips{Payments: r.PostForm["payment"]}
+	return r.SignAndConfirm(cmd, r.Say("Payments accepted: {0}.", len(cmd.Payments)), slipsPath)
 }
 
 // slipForm is the form for typing or uploading slips.
@@ -124,10 +124,10 @@ func showSlipForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // typedSlips returns the rows of a posted [slipForm], up to the last that is not blank.
-func typedSlips(v *kit.Request) []payments.Slip {
+func typedSlips(r *kit.Request) []payments.Slip {
 	all, filled := make([]payments.Slip, maxSlipRows), 0
 	for i := range all {
-		field := func(name string) string { return v.Typed(name + "-" + strconv.Itoa(i+1)) }
+		field := func(name string) string { return r.Typed(name + "-" + strconv.Itoa(i+1)) }
 		all[i] = payments.Slip{
 			Day: field("day"), From: field("payer"), To: field("payee"), Amount: field("amount"), Note: field("note"),
 		}
@@ -138,16 +138,16 @@ func typedSlips(v *kit.Request) []payments.Slip {
 	return all[:filled]
 }
 
-func slipsCommand(v *kit.Request) (cmd payments.EnterSlips, err error) {
-	cmd = payments.EnterSlips{Slips: typedSlips(v), Unit: v.Typed("unit"), Again: v.Typed("again") != ""}
-	cmd.PrivateNotes = v.Typed("private-notes") != ""
-	if v.URL.Path == importSlipsPath {
-		cmd.Table, cmd.Layout, err = shared.CarryTable(v)
+func slipsCommand(r *kit.Request) (cmd payments.EnterSlips, err error) {
+	cmd = payments.EnterSlips{Slips: typedSlips(r), Unit: r.Typed("unit"), Again: r.Typed("again") != ""}
+	cmd.PrivateNotes = r.Typed("private-notes") != ""
+	if r.URL.Path == importSlipsPath {
+		cmd.Table, cmd.Layout, err = shared.CarryTable(r)
 	}
 	if err != nil {
 		return cmd, err
 	}
-	return cmd, v.ReadView(func(pr *api.Presenter) (err error) {
+	return cmd, r.ReadView(func(pr *api.Presenter) (err error) {
 		if pr.Discretion() != "" { // the command itself sees every trade
 			_, err = booksapi.SlipsPreviewRoute.Answer(pr, cmd)
 		}
@@ -155,16 +155,16 @@ func slipsCommand(v *kit.Request) (cmd payments.EnterSlips, err error) {
 	})
 }
 
-func reviewSlips(v *kit.Request) (string, error) { return v.Review(slipsCommand(v)) }
+func reviewSlips(r *kit.Request) (string, error) { return r.Review(slipsCommand(r)) }
 
-func enterSlips(v *kit.Request) (string, error) {
-	cmd, err := slipsCommand(v)
+func enterSlips(r *kit.Request) (string, error) {
+	cmd, err := slipsCommand(r)
 	if err != nil {
 		return "", err
 	}
-	made, err := v.Do(cmd)
+	made, err := r.Do(cmd)
 	if err == nil {
-		v.SetConfirmation(v.Say("Slips entered: {0}.", len(made.IDs)-made.PrivateNotes))
+		r.SetConfirmation(r.Say("Slips entered: {0}.", len(made.IDs)-made.PrivateNotes))
 	}
 	return slipsPath, err
 }

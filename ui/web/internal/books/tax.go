@@ -239,50 +239,50 @@ func downloadTax(pr *api.Presenter, r *kit.Request, q booksapi.TaxReportRequest)
 	return kit.Page{Download: &kit.Download{Name: file.Name, Body: file.File}}, nil
 }
 
-func saveTaxNumber(v *kit.Request) (string, error) {
-	cmd := billing.SetTaxNumber{Party: v.Typed("party"), Number: v.Typed("tax_number")}
-	return v.SignAndConfirm(cmd, v.Say("Tax ID saved."), "")
+func saveTaxNumber(r *kit.Request) (string, error) {
+	cmd := billing.SetTaxNumber{Party: r.Typed("party"), Number: r.Typed("tax_number")}
+	return r.SignAndConfirm(cmd, r.Say("Tax ID saved."), "")
 }
 
-func saveTax(v *kit.Request) (string, error) {
+func saveTax(r *kit.Request) (string, error) {
 	separators := strings.NewReplacer(", ", " ", ";", " ", "%,", " ", "%", " ")
-	rates := strings.Fields(separators.Replace(cmp.Or(v.Typed("rates"), "0")))
-	cmd := tax.SetTax{Name: v.Typed("name"), From: v.Typed("from"), Rates: rates}
-	return v.SignAndConfirm(cmd, v.Say("Saved. This applies to future invoices."), "")
+	rates := strings.Fields(separators.Replace(cmp.Or(r.Typed("rates"), "0")))
+	cmd := tax.SetTax{Name: r.Typed("name"), From: r.Typed("from"), Rates: rates}
+	return r.SignAndConfirm(cmd, r.Say("Saved. This applies to future invoices."), "")
 }
 
-func recordTaxReturn(v *kit.Request) (string, error) {
+func recordTaxReturn(r *kit.Request) (string, error) {
 	cmd := tax.RecordTaxReturn{
-		From: v.Typed("filed_from"), Until: v.Typed("filed_until"), Basis: v.Typed("basis"), Unit: v.Typed("unit"),
-		Amount: v.Typed("filed"), Book: v.Typed("book") != "",
+		From: r.Typed("filed_from"), Until: r.Typed("filed_until"), Basis: r.Typed("basis"), Unit: r.Typed("unit"),
+		Amount: r.Typed("filed"), Book: r.Typed("book") != "",
 	}
-	done := v.Say("Return recorded.")
+	done := r.Say("Return recorded.")
 	if cmd.Book {
-		done = v.Say("Return recorded. Home asks a second person to confirm its bookings.")
+		done = r.Say("Return recorded. Home asks a second person to confirm its bookings.")
 	}
-	return v.SignAndConfirm(cmd, done, v.URL.RequestURI())
+	return r.SignAndConfirm(cmd, done, r.URL.RequestURI())
 }
 
 // setTaxRate corrects an invoice or an entry that has no tax rate.
-func setTaxRate(v *kit.Request) (string, error) {
-	rate := v.Typed("rate")
-	if id := v.Typed("invoice"); id != "" {
-		return v.SignAndConfirm(orders.BookInvoice{Corrects: id, Tax: &rate}, v.Say("Rate saved."), v.URL.RequestURI())
+func setTaxRate(r *kit.Request) (string, error) {
+	rate := r.Typed("rate")
+	if id := r.Typed("invoice"); id != "" {
+		return r.SignAndConfirm(orders.BookInvoice{Corrects: id, Tax: &rate}, r.Say("Rate saved."), r.URL.RequestURI())
 	}
 	cmd := banking.CorrectBookEntry{
-		Entry: v.Typed("entry"), EntryPurpose: banking.EntryPurpose{Categories: &[]string{rate}},
+		Entry: r.Typed("entry"), EntryPurpose: banking.EntryPurpose{Categories: &[]string{rate}},
 	}
-	return v.SignAndConfirm(cmd, v.Say("Rate saved. Home asks a second person to confirm it."), v.URL.RequestURI())
+	return r.SignAndConfirm(cmd, r.Say("Rate saved. Home asks a second person to confirm it."), r.URL.RequestURI())
 }
 
-func withdrawTaxReturn(v *kit.Request) (string, error) {
-	cmd := tax.WithdrawTaxReturn{Return: v.Typed("return")}
-	return v.SignAndConfirm(cmd, v.Say("Record withdrawn."), v.URL.RequestURI())
+func withdrawTaxReturn(r *kit.Request) (string, error) {
+	cmd := tax.WithdrawTaxReturn{Return: r.Typed("return")}
+	return r.SignAndConfirm(cmd, r.Say("Record withdrawn."), r.URL.RequestURI())
 }
 
-func moveTax(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/entries/", banking.AddBookEntry{
-		Amount: v.Typed("amount"), Unit: v.Typed("unit"), From: v.Typed("credit"), To: v.Typed("debit"),
-		Day: v.Typed("day"), Fund: v.Typed("fund"),
+func moveTax(r *kit.Request) (string, error) {
+	return r.SignAndOpen("/entries/", banking.AddBookEntry{
+		Amount: r.Typed("amount"), Unit: r.Typed("unit"), From: r.Typed("credit"), To: r.Typed("debit"),
+		Day: r.Typed("day"), Fund: r.Typed("fund"),
 	})
 }

@@ -129,27 +129,27 @@ func showPayList(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "wage-list", Title: "Wages", Style: "wages", Data: d}, nil
 }
 
-func enterWages(v *kit.Request) (string, error) {
-	cmd := payroll.EnterWages{Month: v.PathValue("id"), Version: v.Typed("version"), Cancel: v.Typed("do") == "cancel"}
-	cmd.AddHours = v.Typed("do") == "add-hours"
-	if v.Typed("worker-new") == "" && v.Typed("gross-new")+v.Typed("net-new")+v.Typed("employer-new") != "" {
+func enterWages(r *kit.Request) (string, error) {
+	cmd := payroll.EnterWages{Month: r.PathValue("id"), Version: r.Typed("version"), Cancel: r.Typed("do") == "cancel"}
+	cmd.AddHours = r.Typed("do") == "add-hours"
+	if r.Typed("worker-new") == "" && r.Typed("gross-new")+r.Typed("net-new")+r.Typed("employer-new") != "" {
 		return "", reason.New("wage/who")
 	}
-	for _, row := range v.FilledFields("worker-") {
-		cmd.Slips = append(cmd.Slips, payroll.WageFigures{Who: row.Value, Gross: v.Typed("gross-" + row.Name),
-			Net: v.Typed("net-" + row.Name), Employer: v.Typed("employer-" + row.Name)})
+	for _, row := range r.FilledFields("worker-") {
+		cmd.Slips = append(cmd.Slips, payroll.WageFigures{Who: row.Value, Gross: r.Typed("gross-" + row.Name),
+			Net: r.Typed("net-" + row.Name), Employer: r.Typed("employer-" + row.Name)})
 	}
-	return v.SignAndConfirm(cmd, v.Say("Saved. A second person needs to sign it."), v.URL.Path)
+	return r.SignAndConfirm(cmd, r.Say("Saved. A second person needs to sign it."), r.URL.Path)
 }
 
-func reviewWages(v *kit.Request) (string, error) {
-	return v.Sign(payroll.ReviewWages{
-		Month: v.PathValue("id"), Version: v.Typed("version"), Discard: v.Typed("do") == "discard",
+func reviewWages(r *kit.Request) (string, error) {
+	return r.Sign(payroll.ReviewWages{
+		Month: r.PathValue("id"), Version: r.Typed("version"), Discard: r.Typed("do") == "discard",
 	})
 }
 
-func advanceWage(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(payroll.AdvanceWage{
-		Who: v.Typed("who"), Amount: v.Typed("amount"), Account: v.Typed("account"), Day: v.Typed("day"),
-	}, v.Say("Saved. A second person needs to sign it."), wagesPath)
+func advanceWage(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(payroll.AdvanceWage{
+		Who: r.Typed("who"), Amount: r.Typed("amount"), Account: r.Typed("account"), Day: r.Typed("day"),
+	}, r.Say("Saved. A second person needs to sign it."), wagesPath)
 }

@@ -37,11 +37,11 @@ func showYear(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "year", Title: "Year end", Data: d, Style: "report"}, err
 }
 
-func signYear(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(years.SignYear{
-		Year: v.PathValue("id"), Digest: v.Typed("digest"), Note: v.Typed("note"),
-		Incomplete: v.Typed("incomplete") != "",
-	}, v.Say("You have signed the books."), "")
+func signYear(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(years.SignYear{
+		Year: r.PathValue("id"), Digest: r.Typed("digest"), Note: r.Typed("note"),
+		Incomplete: r.Typed("incomplete") != "",
+	}, r.Say("You have signed the books."), "")
 }
 
 // ReportPath returns the path of the year's report in a unit.

@@ -162,38 +162,38 @@ func (x openingLabels) all() (all []openingMeaning) {
 }
 
 // postedOpening reads the form, and keeps it for the page.
-func postedOpening(v *kit.Request) years.ProposeOpening {
-	cmd := years.ProposeOpening{Day: v.Typed("day"), Title: v.Typed("title")}
-	for i := 1; v.PostForm.Has("name-" + strconv.Itoa(i)); i++ {
-		typed := func(field string) string { return v.Typed(field + "-" + strconv.Itoa(i)) }
+func postedOpening(r *kit.Request) years.ProposeOpening {
+	cmd := years.ProposeOpening{Day: r.Typed("day"), Title: r.Typed("title")}
+	for i := 1; r.PostForm.Has("name-" + strconv.Itoa(i)); i++ {
+		typed := func(field string) string { return r.Typed(field + "-" + strconv.Itoa(i)) }
 		l := years.OpeningLine{Name: typed("name"), Balance: typed("amount"), Shares: typed("shares"),
 			Class: typed("class")}
 		if cmp.Or(l.Name, l.Balance, l.Shares) != "" {
 			cmd.Lines = append(cmd.Lines, l)
 		}
 	}
-	v.Result = cmd
+	r.Result = cmd
 	return cmd
 }
 
-func readOpeningFile(v *kit.Request) (string, error) {
-	file, layout, err := shared.CarryTable(v)
+func readOpeningFile(r *kit.Request) (string, error) {
+	file, layout, err := shared.CarryTable(r)
 	if err == nil {
-		v.Result = years.ProposeOpening{Table: file, Layout: layout}
+		r.Result = years.ProposeOpening{Table: file, Layout: layout}
 	}
 	return kit.ShowAgain, err
 }
 
-func editOpening(v *kit.Request) (string, error) {
-	postedOpening(v)
+func editOpening(r *kit.Request) (string, error) {
+	postedOpening(r)
 	return kit.ShowAgain, nil
 }
 
-func reviewOpening(v *kit.Request) (string, error) {
-	v.Reviewing = true
-	return editOpening(v)
+func reviewOpening(r *kit.Request) (string, error) {
+	r.Reviewing = true
+	return editOpening(r)
 }
 
-func proposeOpening(v *kit.Request) (string, error) {
-	return v.Propose(postedOpening(v), "")
+func proposeOpening(r *kit.Request) (string, error) {
+	return r.Propose(postedOpening(r), "")
 }

@@ -102,8 +102,8 @@ func showAccounts(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // hostOf returns the server's [Host], or an error if it has none.
-func hostOf(v *kit.Request) (Host, error) {
-	host, ok := v.Server.Host.(Host)
+func hostOf(r *kit.Request) (Host, error) {
+	host, ok := r.Server.Host.(Host)
 	if !ok {
 		return host, reason.New("window/none")
 	}
@@ -111,27 +111,27 @@ func hostOf(v *kit.Request) (Host, error) {
 }
 
 // openHome sends the browser to the pages of another data folder.
-func openHome(v *kit.Request) (string, error) {
-	c, err := hostOf(v)
+func openHome(r *kit.Request) (string, error) {
+	c, err := hostOf(r)
 	if err != nil {
 		return "", err
 	}
-	address, err := c.Open(v.Context(), v.PostFormValue("home"), v.PostFormValue("passphrase"))
-	if err != nil && v.Locked(v.LocalizeError(err)) {
+	address, err := c.Open(r.Context(), r.PostFormValue("home"), r.PostFormValue("passphrase"))
+	if err != nil && r.Locked(r.LocalizeError(err)) {
 		return kit.ShowAgain, nil // the page asks for the passphrase in that account's row
 	}
 	if err != nil {
 		return "", err
 	}
-	return forwardTo(v, address), nil
+	return forwardTo(r, address), nil
 }
 
 // forwardTo answers with a page that sends the browser on to another port. A redirect would not work, because the
 // content security policy confines forms to their own origin.
-func forwardTo(v *kit.Request, address string) string {
-	v.Writer.Header().Set("Refresh", "0; url="+address)
-	f := v.NewFrame(v.Language.Say("One moment"), allapi.Status{})
+func forwardTo(r *kit.Request, address string) string {
+	r.Writer.Header().Set("Refresh", "0; url="+address)
+	f := r.NewFrame(r.Language.Say("One moment"), allapi.Status{})
 	f.D = address
-	v.Server.WritePage(v.Writer, http.StatusOK, "next", f)
+	r.Server.WritePage(r.Writer, http.StatusOK, "next", f)
 	return kit.ResponseWritten
 }

@@ -3,8 +3,8 @@ package computer
 import "coop/ui/web/internal/kit"
 
 // accountIn returns an account on this computer in a co-op of the given name, or nil.
-func accountIn(v *kit.Request, coopName string) *Home {
-	host, err := hostOf(v)
+func accountIn(r *kit.Request, coopName string) *Home {
+	host, err := hostOf(r)
 	if err != nil {
 		return nil
 	}

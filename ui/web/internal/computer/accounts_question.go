@@ -17,8 +17,8 @@ type questioner interface {
 	Confirm()
 }
 
-func questionerOf(v *kit.Request) (questioner, bool) {
-	host, _ := hostOf(v) // without one there is no machine
+func questionerOf(r *kit.Request) (questioner, bool) {
+	host, _ := hostOf(r) // without one there is no machine
 	q, ok := host.Machine.(questioner)
 	return q, ok
 }
@@ -29,14 +29,14 @@ type questionPage struct {
 	Confirmed bool
 }
 
-func confirmQuestion(v *kit.Request) (string, error) {
-	q, ok := questionerOf(v)
+func confirmQuestion(r *kit.Request) (string, error) {
+	q, ok := questionerOf(r)
 	if !ok {
 		return "", reason.New("window/none")
 	}
-	f := v.NewFrame(v.Language.Say("One moment"), allapi.Status{})
+	f := r.NewFrame(r.Language.Say("One moment"), allapi.Status{})
 	f.D = questionPage{Confirmed: true}
-	v.Server.WritePage(v.Writer, http.StatusOK, "older-rules", f)
+	r.Server.WritePage(r.Writer, http.StatusOK, "older-rules", f)
 	q.Confirm()
 	return kit.ResponseWritten, nil
 }

@@ -24,30 +24,30 @@ func showSample(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "sample", Title: "Sample co-op", Style: "welcome"}, nil
 }
 
-func openSample(v *kit.Request) (address string, err error) {
-	c, _ := hostOf(v)
+func openSample(r *kit.Request) (address string, err error) {
+	c, _ := hostOf(r)
 	if c.OpenSample == nil {
 		return "", reason.New("window/none")
 	}
-	if c.OpenSampleOf != nil && !v.Server.Sample { // a sample cannot wait for its own removal
-		address, err = c.OpenSampleOf(v.Context(), v.Typed("template"), v.Language.Tag)
+	if c.OpenSampleOf != nil && !r.Server.Sample { // a sample cannot wait for its own removal
+		address, err = c.OpenSampleOf(r.Context(), r.Typed("template"), r.Language.Tag)
 	} else {
-		address, err = c.OpenSample(v.Context(), v.Language.Tag)
+		address, err = c.OpenSample(r.Context(), r.Language.Tag)
 	}
 	if err != nil {
 		return "", err
 	}
-	return forwardTo(v, v.WithLanguage(address)), nil
+	return forwardTo(r, r.WithLanguage(address)), nil
 }
 
-func removeSample(v *kit.Request) (string, error) {
-	c, _ := hostOf(v)
+func removeSample(r *kit.Request) (string, error) {
+	c, _ := hostOf(r)
 	if c.RemoveSample == nil {
 		return "/", nil // a real co-op is never removed from here
 	}
-	address, err := c.RemoveSample(v.Context())
+	address, err := c.RemoveSample(r.Context())
 	if err != nil {
 		return "", err
 	}
-	return forwardTo(v, address), nil
+	return forwardTo(r, address), nil
 }

@@ -14,15 +14,15 @@ type Upgrade struct {
 	NeedsWords bool
 }
 
-func upgradeHome(v *kit.Request) (string, error) {
-	c, _ := hostOf(v)
+func upgradeHome(r *kit.Request) (string, error) {
+	c, _ := hostOf(r)
 	if c.Upgrade == nil {
 		return "", reason.New("window/none")
 	}
-	in := start.UpgradeAs{Code: v.Typed("code"), Words: v.Typed("words"), Force: v.Typed("force") != ""}
-	address, err := c.Upgrade(v.Context(), v.PostFormValue("home"), in)
+	in := start.UpgradeAs{Code: r.Typed("code"), Words: r.Typed("words"), Force: r.Typed("force") != ""}
+	address, err := c.Upgrade(r.Context(), r.PostFormValue("home"), in)
 	if err != nil {
 		return "", err
 	}
-	return forwardTo(v, address), nil
+	return forwardTo(r, address), nil
 }

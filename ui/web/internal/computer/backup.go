@@ -9,9 +9,9 @@ import (
 )
 
 // downloadBackup streams a new backup to the browser.
-func downloadBackup(v *kit.Request) (string, error) {
-	to := &kit.DownloadWriter{Request: v, Name: "coop-" + v.Now.Format(time.DateOnly) + ".backup"}
-	return to.Finish(v.Backend.Node.Backups.Send(v.Context(), to))
+func downloadBackup(r *kit.Request) (string, error) {
+	to := &kit.DownloadWriter{Request: r, Name: "coop-" + r.Now.Format(time.DateOnly) + ".backup"}
+	return to.Finish(r.Backend.Node.Backups.Send(r.Context(), to))
 }
 
 func showRestore(*api.Presenter, *kit.Request) (kit.Page, error) {
@@ -19,12 +19,12 @@ func showRestore(*api.Presenter, *kit.Request) (kit.Page, error) {
 }
 
 // restoreBackup restores a backup while it is being uploaded. The recovery phrase must precede the file in the form.
-func restoreBackup(v *kit.Request) (string, error) {
-	for file := range v.Files.All {
-		err := (*v.Server.Beginner.Load()).Restore(v.Context(), file, v.Typed("words"))
+func restoreBackup(r *kit.Request) (string, error) {
+	for file := range r.Files.All {
+		err := (*r.Server.Beginner.Load()).Restore(r.Context(), file, r.Typed("words"))
 		if err == nil {
-			v.SetConfirmation(
-				v.Say("Your backup has been restored. Later changes will arrive when another member is online."))
+			r.SetConfirmation(
+				r.Say("Your backup has been restored. Later changes will arrive when another member is online."))
 		}
 		return "/", err
 	}

@@ -88,8 +88,8 @@ func showSeatMove(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "seat", Title: "Move your teller role", Data: d, Live: "move"}, nil
 }
 
-func passSeat(v *kit.Request) (string, error) {
-	_, err := v.Do(computer.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
+func passSeat(r *kit.Request) (string, error) {
+	_, err := r.Do(computer.PassSeat{To: r.Typed("device"), Words: r.Typed("words")})
 	return "", err
 }
 

@@ -29,24 +29,24 @@ func showHost(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "hosting", Title: "Always-on node", Data: d}, err
 }
 
-func connectHost(v *kit.Request) (string, error) {
-	found, err := kit.Call(v, computerapi.ConnectHostRoute, computerapi.ConnectHostRequest{Name: v.Typed("domain")})
+func connectHost(r *kit.Request) (string, error) {
+	found, err := kit.Call(r, computerapi.ConnectHostRoute, computerapi.ConnectHostRequest{Name: r.Typed("domain")})
 	if err != nil {
 		return "", err
 	}
-	v.Result = found
+	r.Result = found
 	return kit.ShowAgain, nil
 }
 
-func addHost(v *kit.Request) (string, error) {
+func addHost(r *kit.Request) (string, error) {
 	cmd := computer.AddHost{
-		Name: v.Typed("found"), Device: v.Typed("device"), Teller: v.Typed("teller") != "", App: v.Typed("app") != "",
-		Title: html.UnescapeString(string(v.Say("Set up the always-on node"))),
+		Name: r.Typed("found"), Device: r.Typed("device"), Teller: r.Typed("teller") != "", App: r.Typed("app") != "",
+		Title: html.UnescapeString(string(r.Say("Set up the always-on node"))),
 	}
-	return v.Propose(cmd, "")
+	return r.Propose(cmd, "")
 }
 
-func removeHost(v *kit.Request) (string, error) {
-	title := html.UnescapeString(string(v.Say("Remove the always-on node")))
-	return v.SignAndOpen("/decisions/", computer.RemoveHost{Title: title})
+func removeHost(r *kit.Request) (string, error) {
+	title := html.UnescapeString(string(r.Say("Remove the always-on node")))
+	return r.SignAndOpen("/decisions/", computer.RemoveHost{Title: title})
 }

@@ -31,10 +31,10 @@ type keeper interface {
 }
 
 // keeperOf returns the server's [keeper]. A phone and the sample co-op have none.
-func keeperOf(v *kit.Request) (keeper, bool) {
-	host, _ := hostOf(v) // without one there is no machine
+func keeperOf(r *kit.Request) (keeper, bool) {
+	host, _ := hostOf(r) // without one there is no machine
 	k, ok := host.Machine.(keeper)
-	return k, ok && !v.Server.Sample
+	return k, ok && !r.Server.Sample
 }
 
 // keepField is the form field of the answer to "Keep Coop running".
@@ -59,25 +59,25 @@ func withKeepChoice(show kit.PageBuilder) kit.PageBuilder {
 // thenKeepRunning applies the answer once an action has created or joined a co-op. That must not fail any more, so
 // Home reports what could not be set up.
 func thenKeepRunning(action func(*kit.Request) (string, error)) func(*kit.Request) (string, error) {
-	return func(v *kit.Request) (string, error) {
-		next, err := action(v)
-		if err == nil && v.Typed("keep-asked") != "" {
-			_, _ = AnswerKeepRunning(v) // fails only without a desktop
+	return func(r *kit.Request) (string, error) {
+		next, err := action(r)
+		if err == nil && r.Typed("keep-asked") != "" {
+			_, _ = AnswerKeepRunning(r) // fails only without a desktop
 		}
 		return next, err
 	}
 }
 
 // AnswerKeepRunning is the action of the task on Home.
-func AnswerKeepRunning(v *kit.Request) (string, error) {
-	k, ok := keeperOf(v)
+func AnswerKeepRunning(r *kit.Request) (string, error) {
+	k, ok := keeperOf(r)
 	if !ok || !k.CanKeepRunning() {
 		return "", reason.New("desktop/none")
 	}
-	on := v.Typed(keepField) != ""
-	k.KeepRunning(context.WithoutCancel(v.Context()), on, v.Language.Tag)
-	if on && v.URL.Path == "/" && len(k.KeepProblems()) == 0 {
-		v.SetConfirmation(v.Say("Coop will start when you log in."))
+	on := r.Typed(keepField) != ""
+	k.KeepRunning(context.WithoutCancel(r.Context()), on, r.Language.Tag)
+	if on && r.URL.Path == "/" && len(k.KeepProblems()) == 0 {
+		r.SetConfirmation(r.Say("Coop will start when you log in."))
 	}
 	return "", nil
 }
@@ -89,12 +89,12 @@ type KeepTask struct {
 }
 
 // KeepTaskOf returns the task for a visit of Home.
-func KeepTaskOf(v *kit.Request) KeepTask {
-	k, ok := keeperOf(v)
+func KeepTaskOf(r *kit.Request) KeepTask {
+	k, ok := keeperOf(r)
 	if !ok || !k.CanKeepRunning() {
 		return KeepTask{}
 	}
-	return KeepTask{Offered: !k.HasDeclined() && !k.KeepsAllRunning(), Problems: localizeAll(v, k.KeepProblems())}
+	return KeepTask{Offered: !k.HasDeclined() && !k.KeepsAllRunning(), Problems: localizeAll(r, k.KeepProblems())}
 }
 
 // AddedTo returns a number of tasks with this one included.
@@ -105,9 +105,9 @@ func (t KeepTask) AddedTo(tasks int) int {
 	return tasks
 }
 
-func localizeAll(v *kit.Request, problems []error) (all []*api.Localized) {
+func localizeAll(r *kit.Request, problems []error) (all []*api.Localized) {
 	for _, err := range problems {
-		all = append(all, &v.LocalizeError(err).Localized)
+		all = append(all, &r.LocalizeError(err).Localized)
 	}
 	return all
 }

@@ -16,18 +16,18 @@ func showProtection(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "guard", Title: "Account protection", Data: keys}, err
 }
 
-func saveProtection(v *kit.Request) (string, error) {
+func saveProtection(r *kit.Request) (string, error) {
 	q := computerapi.ProtectRequest{
-		Guard: v.Typed("guard"), Passphrase: v.PostFormValue("new"), Before: v.PostFormValue("before"),
+		Guard: r.Typed("guard"), Passphrase: r.PostFormValue("new"), Before: r.PostFormValue("before"),
 	}
-	if q.Passphrase != v.PostFormValue("again") {
+	if q.Passphrase != r.PostFormValue("again") {
 		return "", reason.New("keys/two-passphrases")
 	}
-	return kit.CallAndConfirm(v, computerapi.ProtectRoute, q, v.Say("Your settings have been saved."), "")
+	return kit.CallAndConfirm(r, computerapi.ProtectRoute, q, r.Say("Your settings have been saved."), "")
 }
 
-func lockKeys(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, computerapi.LockRoute, api.Nothing{})
+func lockKeys(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, computerapi.LockRoute, api.Nothing{})
 	return "", err
 }
 

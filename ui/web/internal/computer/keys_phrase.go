@@ -41,15 +41,15 @@ func showPhraseCheck(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // deletePhrase deletes the recovery phrase from this computer if the user's answers are right.
-func deletePhrase(v *kit.Request) (string, error) {
-	answers := strings.Join(v.PostForm["word"], " ")
+func deletePhrase(r *kit.Request) (string, error) {
+	answers := strings.Join(r.PostForm["word"], " ")
 	if strings.TrimSpace(answers) == "" {
 		answers = "-" // an empty string would skip the check
 	}
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, computerapi.ForgetWordsRoute,
+	_, err := api.Call(r.IdempotentContext(), r.Backend.Client, computerapi.ForgetWordsRoute,
 		computerapi.ForgetWordsRequest{Paper: answers})
 	if err == nil {
-		v.SetConfirmation(v.Say("Your recovery phrase was deleted from this computer. Keep your paper copy safe."))
+		r.SetConfirmation(r.Say("Your recovery phrase was deleted from this computer. Keep your paper copy safe."))
 	}
 	return "/", err
 }

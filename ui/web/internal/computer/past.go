@@ -55,15 +55,15 @@ func showImportedHistory(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if d, ok := r.Result.(pastPage); ok {
 		return kit.Page{Template: "past", Title: "History of {0}", TitleArg: d.Books.Name, Data: d}, nil
 	}
-	shelf := r.Backend.Node.Past
+	shelf := r.Backend.Node.Archive
 	waiting, err := successor.Remaining(shelf)
 	return kit.Page{Template: "pasts", Title: "Imported history", Data: pastsPage{shelf.All(), waiting}}, err
 }
 
 // readPast verifies and loads an imported history. It is an action because pages are built in the node's event loop,
 // and checking every signature would block that for too long.
-func readPast(v *kit.Request) (string, error) {
-	p, err := kit.Call(v, allapi.PastRoute, api.IDRequest{ID: v.Typed("id")})
+func readPast(r *kit.Request) (string, error) {
+	p, err := kit.Call(r, allapi.PastRoute, api.IDRequest{ID: r.Typed("id")})
 	if err != nil {
 		return "", err
 	}
@@ -75,7 +75,7 @@ func readPast(v *kit.Request) (string, error) {
 	for i := range p.Tables {
 		more += fitPage(&p.Tables[i].Rows)
 	}
-	v.Result = pastPage{p, more}
+	r.Result = pastPage{p, more}
 	return kit.ShowAgain, nil
 }
 
@@ -86,15 +86,15 @@ func fitPage[T any](rows *[]T) int {
 	return more
 }
 
-func importPast(v *kit.Request) (string, error) {
-	for file := range v.Files.All {
-		_, err := api.Send(v.Context(), v.Backend.Client, allapi.ImportPastRoute, api.Nothing{}, file)
+func importPast(r *kit.Request) (string, error) {
+	for file := range r.Files.All {
+		_, err := api.Send(r.Context(), r.Backend.Client, allapi.ImportPastRoute, api.Nothing{}, file)
 		return "", err
 	}
 	return "", reason.New("evidence/none")
 }
 
-func removePast(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, allapi.RemovePastRoute, api.IDRequest{ID: v.Typed("id")})
+func removePast(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, allapi.RemovePastRoute, api.IDRequest{ID: r.Typed("id")})
 	return "", err
 }

@@ -46,28 +46,28 @@ func showReminders(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "reminders", Title: "Reminders", Data: d, Live: "here email-state topics-state"}, nil
 }
 
-func setReminders(v *kit.Request, q computerapi.SetRemindersRequest) (string, error) {
-	return kit.CallAndConfirm(v, computerapi.SetRemindersRoute, q, v.Say("Reminder settings saved."), "")
+func setReminders(r *kit.Request, q computerapi.SetRemindersRequest) (string, error) {
+	return kit.CallAndConfirm(r, computerapi.SetRemindersRoute, q, r.Say("Reminder settings saved."), "")
 }
 
-func saveReminderTopics(v *kit.Request) (string, error) {
-	topics := append([]string{}, v.PostForm["topic"]...)
-	quiet := strings.Trim(v.Typed("from")+"-"+v.Typed("until"), "-")
-	return setReminders(v, computerapi.SetRemindersRequest{Topics: &topics, Quiet: &quiet})
+func saveReminderTopics(r *kit.Request) (string, error) {
+	topics := append([]string{}, r.PostForm["topic"]...)
+	quiet := strings.Trim(r.Typed("from")+"-"+r.Typed("until"), "-")
+	return setReminders(r, computerapi.SetRemindersRequest{Topics: &topics, Quiet: &quiet})
 }
 
-func saveReminderEmail(v *kit.Request) (string, error) {
-	return setReminders(v, computerapi.SetRemindersRequest{Email: new(v.Typed("email"))})
+func saveReminderEmail(r *kit.Request) (string, error) {
+	return setReminders(r, computerapi.SetRemindersRequest{Email: new(r.Typed("email"))})
 }
 
-func savePushSubscription(v *kit.Request) (string, error) {
-	return setReminders(v, computerapi.SetRemindersRequest{
+func savePushSubscription(r *kit.Request) (string, error) {
+	return setReminders(r, computerapi.SetRemindersRequest{
 		Push: &computerapi.PushSubscription{
-			Endpoint: v.Typed("endpoint"), Key: v.Typed("p256dh"), Auth: v.Typed("auth"),
+			Endpoint: r.Typed("endpoint"), Key: r.Typed("p256dh"), Auth: r.Typed("auth"),
 		},
 	})
 }
 
-func switchDesktopReminders(v *kit.Request) (string, error) {
-	return setReminders(v, computerapi.SetRemindersRequest{Desktop: new(v.Typed("on") != "")})
+func switchDesktopReminders(r *kit.Request) (string, error) {
+	return setReminders(r, computerapi.SetRemindersRequest{Desktop: new(r.Typed("on") != "")})
 }

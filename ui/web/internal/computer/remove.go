@@ -35,20 +35,20 @@ func showRemoveCoop(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error)
 
 // removeCoop deletes the data folder. Like [stopNode], it writes the last page itself. After a cancelled
 // request, that leads to the welcome page of a free folder, which has to run before this one stops.
-func removeCoop(v *kit.Request) (string, error) {
-	q := computerapi.RemoveRequest{Coop: v.Typed("coop"), Sure: v.Typed("sure") != ""}
-	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
+func removeCoop(r *kit.Request) (string, error) {
+	q := computerapi.RemoveRequest{Coop: r.Typed("coop"), Sure: r.Typed("sure") != ""}
+	ctx := context.WithoutCancel(r.IdempotentContext()) // stopping the node cancels the request
 	var welcome string
-	if host, err := hostOf(v); err == nil && v.Typed("start-again") != "" {
+	if host, err := hostOf(r); err == nil && r.Typed("start-again") != "" {
 		welcome, _ = host.Open(ctx, "", "") // without it, the last page says to open Coop again
 	}
-	if _, err := api.Call(ctx, v.Backend.Client, computerapi.RemoveRoute, q); err != nil {
+	if _, err := api.Call(ctx, r.Backend.Client, computerapi.RemoveRoute, q); err != nil {
 		return "", err
 	}
 	if welcome != "" {
-		return forwardTo(v, welcome), nil
+		return forwardTo(r, welcome), nil
 	}
-	v.Server.WritePage(v.Writer, http.StatusOK, "removed",
-		v.NewFrame(v.Language.Say("Removed from this computer"), allapi.Status{}))
+	r.Server.WritePage(r.Writer, http.StatusOK, "removed",
+		r.NewFrame(r.Language.Say("Removed from this computer"), allapi.Status{}))
 	return kit.ResponseWritten, nil
 }

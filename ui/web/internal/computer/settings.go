@@ -70,66 +70,66 @@ func listOpenItems(pr *api.Presenter) (openItems, error) {
 	return openItems{own.Listings, pending.Payments, rest}, err
 }
 
-func saveShortcuts(v *kit.Request) (string, error) {
-	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.KeysCookie(), v.Typed("keys")))
+func saveShortcuts(r *kit.Request) (string, error) {
+	http.SetCookie(r.Writer, r.Server.NewCookie(r.Server.KeysCookie(), r.Typed("keys")))
 	return "#keys", nil
 }
 
-func saveTheme(v *kit.Request) (string, error) {
-	chosen := v.Typed("theme")
+func saveTheme(r *kit.Request) (string, error) {
+	chosen := r.Typed("theme")
 	if !slices.Contains(kit.Themes, chosen) {
 		chosen = ""
 	}
-	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.ThemeCookie(), chosen))
+	http.SetCookie(r.Writer, r.Server.NewCookie(r.Server.ThemeCookie(), chosen))
 	return "#theme", nil
 }
 
-func saveStartup(v *kit.Request) (string, error) {
-	c, err := hostOf(v)
+func saveStartup(r *kit.Request) (string, error) {
+	c, err := hostOf(r)
 	if err != nil {
 		return "", err
 	}
 	habits := c.Habits()
-	habits.Menu, habits.Login = v.Typed("menu") != "", v.Typed("login") != ""
-	if err = c.Take(v.Context(), habits); err == nil {
-		v.SetConfirmation(v.Say("Your settings have been saved."))
+	habits.Menu, habits.Login = r.Typed("menu") != "", r.Typed("login") != ""
+	if err = c.Take(r.Context(), habits); err == nil {
+		r.SetConfirmation(r.Say("Your settings have been saved."))
 	}
 	return "", err
 }
 
-func saveName(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(people.Rename{Name: v.Typed("name"), Sure: v.Typed("sure") != ""},
-		v.Say("Your name has been saved."), "")
+func saveName(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(people.Rename{Name: r.Typed("name"), Sure: r.Typed("sure") != ""},
+		r.Say("Your name has been saved."), "")
 }
 
 // confirmClock tells the node that its clock is right, although its peers disagree.
-func confirmClock(v *kit.Request) (string, error) {
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, computerapi.ClockOKRoute, api.Nothing{})
+func confirmClock(r *kit.Request) (string, error) {
+	_, err := api.Call(r.IdempotentContext(), r.Backend.Client, computerapi.ClockOKRoute, api.Nothing{})
 	return "", err
 }
 
 // trustDataFolder confirms that no other copy of the data folder is in use, so that the node signs again.
-func trustDataFolder(v *kit.Request) (string, error) {
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, computerapi.TrustHomeRoute, api.Nothing{})
+func trustDataFolder(r *kit.Request) (string, error) {
+	_, err := api.Call(r.IdempotentContext(), r.Backend.Client, computerapi.TrustHomeRoute, api.Nothing{})
 	return "", err
 }
 
-func leaveCoop(v *kit.Request) (string, error) {
-	_, err := v.Do(people.Leave{Coop: v.Typed("coop"), EraseProfile: v.Typed("erase-profile") != ""})
+func leaveCoop(r *kit.Request) (string, error) {
+	_, err := r.Do(people.Leave{Coop: r.Typed("coop"), EraseProfile: r.Typed("erase-profile") != ""})
 	return "/", err
 }
 
 // stopNode shuts down the node, the user's other co-ops and this server. It writes the last page itself, because
 // nothing would answer a redirect.
-func stopNode(v *kit.Request) (string, error) {
-	ctx := context.WithoutCancel(v.IdempotentContext()) // stopping the node cancels the request
-	f := v.NewFrame(v.Language.Say("Coop has stopped"), allapi.Status{})
-	if k, ok := keeperOf(v); ok {
+func stopNode(r *kit.Request) (string, error) {
+	ctx := context.WithoutCancel(r.IdempotentContext()) // stopping the node cancels the request
+	f := r.NewFrame(r.Language.Say("Coop has stopped"), allapi.Status{})
+	if k, ok := keeperOf(r); ok {
 		f.D = k.StopAll(ctx)
 	}
-	if _, err := api.Call(ctx, v.Backend.Client, api.DownRoute, api.Nothing{}); err != nil {
+	if _, err := api.Call(ctx, r.Backend.Client, api.DownRoute, api.Nothing{}); err != nil {
 		return "", err
 	}
-	v.Server.WritePage(v.Writer, http.StatusOK, "stopped", f)
+	r.Server.WritePage(r.Writer, http.StatusOK, "stopped", f)
 	return kit.ResponseWritten, nil
 }

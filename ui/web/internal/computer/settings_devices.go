@@ -98,15 +98,15 @@ func showLostDevice(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 	return kit.Page{Template: "lost", Title: "Lost or stolen device", Data: d, Live: "computers codes"}, err
 }
 
-func removeDevice(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(computer.RevokeDevice{
-		Device: v.Typed("device"), SeatTo: v.Typed("seat"), Words: v.Typed("words"), Here: v.Typed("here") != "",
-	}, v.Say("The device has been removed from your account."), "")
+func removeDevice(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(computer.RevokeDevice{
+		Device: r.Typed("device"), SeatTo: r.Typed("seat"), Words: r.Typed("words"), Here: r.Typed("here") != "",
+	}, r.Say("The device has been removed from your account."), "")
 }
 
 // moveTellerRole makes another of the user's devices the teller.
-func moveTellerRole(v *kit.Request) (string, error) {
-	_, err := v.Do(computer.PassSeat{To: v.Typed("device"), Words: v.Typed("words")})
+func moveTellerRole(r *kit.Request) (string, error) {
+	_, err := r.Do(computer.PassSeat{To: r.Typed("device"), Words: r.Typed("words")})
 	return "#devices", err
 }
 

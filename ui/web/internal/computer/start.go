@@ -48,33 +48,33 @@ func showFoundForm(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "found", Title: "Create a co-op", Data: d}, nil
 }
 
-func foundCoop(v *kit.Request) (string, error) {
-	units, bylaws, err := chosenCurrencies(v)
+func foundCoop(r *kit.Request) (string, error) {
+	units, bylaws, err := chosenCurrencies(r)
 	if err != nil {
 		return "", err
 	}
-	if zone := v.Typed("zone"); zone != "" {
+	if zone := r.Typed("zone"); zone != "" {
 		bylaws = append(bylaws, member.TimeZone+"="+zone)
 	}
-	if level := v.Typed(member.Privacy); level != "" && level != member.PrivacyOff {
+	if level := r.Typed(member.Privacy); level != "" && level != member.PrivacyOff {
 		bylaws = append(bylaws, member.Privacy+"="+level)
 	}
 	for _, clause := range nounClauses {
-		if nouns := v.Typed(clause); nouns != "" {
+		if nouns := r.Typed(clause); nouns != "" {
 			bylaws = append(bylaws, clause+"="+nouns)
 		}
 	}
-	if v.Typed("template") != "" { // not in the template itself, because scripts rely on automatic approval
+	if r.Typed("template") != "" { // not in the template itself, because scripts rely on automatic approval
 		bylaws = append(bylaws, member.JoinApproval+"="+member.ApproveAlways)
 	}
-	err = (*v.Server.Beginner.Load()).Found(v.Context(), start.FoundAs{
-		Name: v.Typed("name"), As: v.Typed("as"), Purpose: v.Typed("purpose"), Units: units, Bylaws: bylaws,
-		Template: v.Typed("template"),
+	err = (*r.Server.Beginner.Load()).Found(r.Context(), start.FoundAs{
+		Name: r.Typed("name"), As: r.Typed("as"), Purpose: r.Typed("purpose"), Units: units, Bylaws: bylaws,
+		Template: r.Typed("template"),
 	})
 	if err != nil {
 		return "", err
 	}
-	return "/", applyFromHome(v)
+	return "/", applyFromHome(r)
 }
 
 // joinPage is the data of the join form, which asks first for the code and then for what that kind of code needs.
@@ -92,7 +92,7 @@ type joinPage struct {
 func (d joinPage) ByWords() bool { return d.Back || d.Invite.ForRecovery() }
 
 // pastedCode returns the invitation code within the posted text.
-func pastedCode(v *kit.Request) string { return start.FindCode(v.Typed("code")) }
+func pastedCode(r *kit.Request) string { return start.FindCode(r.Typed("code")) }
 
 func showJoinForm(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := offeredCode(r)
@@ -104,52 +104,52 @@ func showJoinForm(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // offeredCode returns the invitation code that was posted or opened as a link. An invalid one becomes the page's error.
-func offeredCode(v *kit.Request) joinPage {
-	d := joinPage{Code: pastedCode(v), Back: v.Query("back") != "", now: v.Now}
-	if link := v.Server.Invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
+func offeredCode(r *kit.Request) joinPage {
+	d := joinPage{Code: pastedCode(r), Back: r.Query("back") != "", now: r.Now}
+	if link := r.Server.Invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
 		d.Code = *link
 	}
 	if d.Code != "" {
 		i, err := member.ParseInvite(d.Code)
 		if err == nil {
 			d.Invite = &i
-			d.Account = accountIn(v, i.CoopName)
-		} else if v.Err == nil {
-			v.Err = v.LocalizeError(err)
+			d.Account = accountIn(r, i.CoopName)
+		} else if r.Err == nil {
+			r.Err = r.LocalizeError(err)
 		}
 	}
 	return d
 }
 
 // checkCode validates the code before the user is asked for anything else.
-func checkCode(v *kit.Request) (string, error) {
-	_, err := member.ParseInvite(pastedCode(v))
+func checkCode(r *kit.Request) (string, error) {
+	_, err := member.ParseInvite(pastedCode(r))
 	return kit.ShowAgain, err
 }
 
 // scanCode reads a QR code from the posted image and continues as if its text had been pasted.
-func scanCode(v *kit.Request) (string, error) {
-	code, err := shared.ScannedText(v)
+func scanCode(r *kit.Request) (string, error) {
+	code, err := shared.ScannedText(r)
 	if err != nil {
 		return "", err
 	}
-	v.PostForm.Set("code", code)
-	return checkCode(v)
+	r.PostForm.Set("code", code)
+	return checkCode(r)
 }
 
-func joinCoop(v *kit.Request) (string, error) {
+func joinCoop(r *kit.Request) (string, error) {
 	var device string // a computer gets the default name
-	if v.Server.OnPhone() {
-		device = v.Language.Say("phone")
+	if r.Server.OnPhone() {
+		device = r.Language.Say("phone")
 	}
-	err := (*v.Server.Beginner.Load()).Join(v.Context(), start.JoinAs{
-		Code: pastedCode(v), As: v.Typed("as"), Words: v.Typed("words"), Kept: v.Typed("kept"),
-		Spare: v.Typed("spare"), Device: device, PhraseOnLoan: true,
+	err := (*r.Server.Beginner.Load()).Join(r.Context(), start.JoinAs{
+		Code: pastedCode(r), As: r.Typed("as"), Words: r.Typed("words"), Kept: r.Typed("kept"),
+		Spare: r.Typed("spare"), Device: device, PhraseOnLoan: true,
 	})
 	if err != nil {
 		return "", err
 	}
-	return "/wait", applyFromHome(v)
+	return "/wait", applyFromHome(r)
 }
 
 // waitRefreshSeconds is how often the waiting page reloads, in case the browser has no scripts or no event stream.

@@ -18,8 +18,8 @@ import (
 )
 
 // localCurrency returns the ISO code of the money in the region of the browser's first language, or else EUR.
-func localCurrency(v *kit.Request) string {
-	if tags, _, _ := language.ParseAcceptLanguage(v.Header.Get("Accept-Language")); len(tags) > 0 {
+func localCurrency(r *kit.Request) string {
+	if tags, _, _ := language.ParseAcceptLanguage(r.Header.Get("Accept-Language")); len(tags) > 0 {
 		unit, _ := currency.FromTag(tags[0])
 		for _, c := range iso4217.Current() {
 			if c.Code == unit.String() {
@@ -32,11 +32,11 @@ func localCurrency(v *kit.Request) string {
 
 // chosenCurrencies returns the units of a new co-op with the main one first, and the bylaws that they need. The field
 // "iso" has the main one: an ISO code, "hour", "own", or "auto" from a browser in which no script has chosen.
-func chosenCurrencies(v *kit.Request) (units, bylaws []string, err error) {
-	template, _ := start.FindTemplate(v.Typed("template")) // Found reports an unknown one
-	main, own := v.Typed("iso"), v.Typed("own")
+func chosenCurrencies(r *kit.Request) (units, bylaws []string, err error) {
+	template, _ := start.FindTemplate(r.Typed("template")) // Found reports an unknown one
+	main, own := r.Typed("iso"), r.Typed("own")
 	if main == "auto" {
-		main = localCurrency(v)
+		main = localCurrency(r)
 		if template.Unit == "hour" {
 			main = "hour"
 		}
@@ -57,7 +57,7 @@ func chosenCurrencies(v *kit.Request) (units, bylaws []string, err error) {
 		}
 		add(strings.ToLower(own))
 	}
-	for _, c := range v.Language.Currencies() {
+	for _, c := range r.Language.Currencies() {
 		if code := strings.ToLower(c.Code); c.Code == main && code != "eur" {
 			add(fmt.Sprint(code, ":", c.Decimals))
 			bylaws = template.LimitsIn(code)
@@ -66,7 +66,7 @@ func chosenCurrencies(v *kit.Request) (units, bylaws []string, err error) {
 			}
 		}
 	}
-	for _, unit := range v.PostForm["unit"] {
+	for _, unit := range r.PostForm["unit"] {
 		add(unit)
 	}
 	if own != "" {
@@ -74,7 +74,7 @@ func chosenCurrencies(v *kit.Request) (units, bylaws []string, err error) {
 		if main != "own" {
 			units = append(units, code)
 		}
-		clause, nouns := member.UnitNouns+"/"+code, own+","+cmp.Or(v.Typed("several"), own)
+		clause, nouns := member.UnitNouns+"/"+code, own+","+cmp.Or(r.Typed("several"), own)
 		bylaws, err = append(bylaws, clause+"="+nouns), decideapi.CheckUnitNouns(clause, nouns, units)
 	}
 	if at := slices.Index(units, "hour"); at >= 0 && template.Unit == "hour" {

@@ -119,25 +119,25 @@ func (f syncHelpers) Briefly(t time.Time) template.HTML {
 }
 
 // syncNow asks one peer, or all of them, for their changes. It claims success only if a peer is connected.
-func syncNow(v *kit.Request) (string, error) {
-	synced, err := kit.Call(v, computerapi.SyncRoute, computerapi.SyncRequest{Peer: v.Typed("peer")})
+func syncNow(r *kit.Request) (string, error) {
+	synced, err := kit.Call(r, computerapi.SyncRoute, computerapi.SyncRequest{Peer: r.Typed("peer")})
 	if err == nil && synced.Peers > 0 {
-		v.SetConfirmation(v.Say("Sync started. New changes will appear automatically."))
+		r.SetConfirmation(r.Say("Sync started. New changes will appear automatically."))
 	} else if err == nil {
-		v.SetConfirmation(v.Say("No one can be reached right now. Coop will keep trying."))
+		r.SetConfirmation(r.Say("No one can be reached right now. Coop will keep trying."))
 	}
 	return "", err
 }
 
-func switchRelay(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, computerapi.RelayRoute, computerapi.RelayRequest{On: v.Typed("on") != ""})
+func switchRelay(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, computerapi.RelayRoute, computerapi.RelayRequest{On: r.Typed("on") != ""})
 	return "#relay", err
 }
 
 // AllowDelayed accepts a member's rate-limited changes now.
-func AllowDelayed(v *kit.Request) (string, error) {
-	return kit.CallAndConfirm(v, computerapi.AllowRoute, computerapi.AllowRequest{Who: v.Typed("who")},
-		v.Say("Their changes will now be accepted. If they came in a sync file, import it again."), "")
+func AllowDelayed(r *kit.Request) (string, error) {
+	return kit.CallAndConfirm(r, computerapi.AllowRoute, computerapi.AllowRequest{Who: r.Typed("who")},
+		r.Say("Their changes will now be accepted. If they came in a sync file, import it again."), "")
 }
 
 // syncHelpers has the template helpers for peers and problems.

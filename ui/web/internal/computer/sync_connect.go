@@ -37,37 +37,37 @@ func showConnect(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // connectByCode dials the addresses in the posted invitation code.
-func connectByCode(v *kit.Request) (string, error) {
-	code := pastedCode(v)
+func connectByCode(r *kit.Request) (string, error) {
+	code := pastedCode(r)
 	if _, err := member.ParseInvite(code); err != nil { // an empty code would sync with the known peers instead
 		return "", err
 	}
-	if err := applyFromHome(v); err != nil {
+	if err := applyFromHome(r); err != nil {
 		return "", err
 	}
-	return kit.CallAndConfirm(v, computerapi.SyncRoute, computerapi.SyncRequest{Code: code},
-		v.Say("Connected to your co-op."), "/")
+	return kit.CallAndConfirm(r, computerapi.SyncRoute, computerapi.SyncRequest{Code: code},
+		r.Say("Connected to your co-op."), "/")
 }
 
 // serveSyncHeader serves the parts of the page header that describe syncing, so that phone.js can keep them current.
-func serveSyncHeader(v *kit.Request) {
-	s := v.Server
-	w := v.Writer
-	r := v.Request
+func serveSyncHeader(r *kit.Request) {
+	s := r.Server
+	w := r.Writer
+	req := r.Request
 	var status allapi.Status
 	read := func(pr *api.Presenter) (err error) {
-		v.ReadOutbox(pr)
+		r.ReadOutbox(pr)
 		status, err = allapi.StatusRoute.Answer(pr, allapi.StatusRequest{})
 		return err
 	}
-	if v.Backend == nil || v.ReadView(read) != nil || !status.Joined {
-		http.NotFound(w, r)
+	if r.Backend == nil || r.ReadView(read) != nil || !status.Joined {
+		http.NotFound(w, req)
 		return
 	}
-	f := v.NewFrame("", status)
-	f.Phone, f.NewProblems = s.OnPhone(), status.Attention-v.SeenProblems()
+	f := r.NewFrame("", status)
+	f.Phone, f.NewProblems = s.OnPhone(), status.Attention-r.SeenProblems()
 	var out bytes.Buffer
-	if err := s.Site.Template(v.Translator, "connect").ExecuteTemplate(&out, "sync-header", f); err != nil {
+	if err := s.Site.Template(r.Translator, "connect").ExecuteTemplate(&out, "sync-header", f); err != nil {
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 		return
 	}

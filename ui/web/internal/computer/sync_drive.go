@@ -56,25 +56,25 @@ func showDrive(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 
 // downloadSyncFile streams a sync file to the browser. The file has all records, because a page cannot inspect the
 // drive to see what its readers already have.
-func downloadSyncFile(v *kit.Request) (string, error) {
-	have, err := kit.Call(v, computerapi.HaveRoute, api.Nothing{})
+func downloadSyncFile(r *kit.Request) (string, error) {
+	have, err := kit.Call(r, computerapi.HaveRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}
-	to := &kit.DownloadWriter{Request: v, Name: computerapi.BundleName(have.Coop, have.Device)}
-	q := computerapi.BundleRequest{Photos: v.Typed("photos") != "", AskForPhotos: true}
-	_, err = api.Fetch(v.Context(), v.Backend.Client, computerapi.BundleRoute, q, to)
+	to := &kit.DownloadWriter{Request: r, Name: computerapi.BundleName(have.Coop, have.Device)}
+	q := computerapi.BundleRequest{Photos: r.Typed("photos") != "", AskForPhotos: true}
+	_, err = api.Fetch(r.Context(), r.Backend.Client, computerapi.BundleRoute, q, to)
 	return to.Finish(err)
 }
 
 // importSyncFiles imports sync files while they are being uploaded. A file that fails does not stop the others.
-func importSyncFiles(v *kit.Request) (string, error) {
+func importSyncFiles(r *kit.Request) (string, error) {
 	var all importedFiles
-	q := computerapi.ReadBundleRequest{Passphrase: v.PostForm.Get("passphrase"), KeepWaiting: true}
-	for file := range v.Files.All {
-		came, err := api.Send(v.Context(), v.Backend.Client, computerapi.ReadBundleRoute, q, file)
+	q := computerapi.ReadBundleRequest{Passphrase: r.PostForm.Get("passphrase"), KeepWaiting: true}
+	for file := range r.Files.All {
+		came, err := api.Send(r.Context(), r.Backend.Client, computerapi.ReadBundleRoute, q, file)
 		if err != nil {
-			came.Broken = &v.LocalizeError(err).Localized
+			came.Broken = &r.LocalizeError(err).Localized
 		}
 		all = append(all, importedFile{
 			file.FileName(), came.Records, came.Photos, came.Attachments, came.Latest, came.Broken,
@@ -84,6 +84,6 @@ func importSyncFiles(v *kit.Request) (string, error) {
 	if all == nil {
 		return "", reason.New("bundle/none")
 	}
-	v.Result = all
+	r.Result = all
 	return kit.ShowAgain, nil
 }

@@ -15,7 +15,7 @@ func describeFolder(pr *api.Presenter, r *kit.Request) *api.FolderResponse {
 }
 
 // chooseFolder sets the shared folder. Without a path, it stops using one.
-func chooseFolder(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, computerapi.SetFolderRoute, computerapi.SetFolderRequest{Path: v.Typed("folder")})
+func chooseFolder(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, computerapi.SetFolderRoute, computerapi.SetFolderRequest{Path: r.Typed("folder")})
 	return "#shared-folder", err
 }

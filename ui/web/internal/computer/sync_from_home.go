@@ -41,30 +41,30 @@ func (s fromHomeSection) hasDevice(way reach.Way) bool {
 }
 
 // switchFromHome turns syncing from home on or off.
-func switchFromHome(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, computerapi.SetFromHomeRoute, computerapi.SetFromHomeRequest{On: v.Typed("on") != ""})
+func switchFromHome(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, computerapi.SetFromHomeRoute, computerapi.SetFromHomeRequest{On: r.Typed("on") != ""})
 	return "#from-home", err
 }
 
 // callNetworkHome says whether the present network is the user's home.
-func callNetworkHome(v *kit.Request) (string, error) {
+func callNetworkHome(r *kit.Request) (string, error) {
 	// a page that was left open must not turn the switch on
-	now, err := kit.Call(v, computerapi.FromHomeRoute, api.Nothing{})
+	now, err := kit.Call(r, computerapi.FromHomeRoute, api.Nothing{})
 	if err == nil {
-		_, err = kit.Call(v, computerapi.SetFromHomeRoute,
-			computerapi.SetFromHomeRequest{On: now.On, AtHome: new(v.Typed("on") != "")})
+		_, err = kit.Call(r, computerapi.SetFromHomeRoute,
+			computerapi.SetFromHomeRequest{On: now.On, AtHome: new(r.Typed("on") != "")})
 	}
 	return "#from-home", err
 }
 
 // applyFromHome turns syncing from home on if the user ticked it in a form, which may have just started the node. The
 // network is not taken for their home, since most people create or join a co-op where it meets.
-func applyFromHome(v *kit.Request) error {
-	if v.Typed("from-home") == "" {
+func applyFromHome(r *kit.Request) error {
+	if r.Typed("from-home") == "" {
 		return nil
 	}
-	backend := v.Server.NewRequest(v.Writer, v.Request).Backend
-	_, err := api.Call(v.Context(), backend.Client, computerapi.SetFromHomeRoute,
+	backend := r.Server.NewRequest(r.Writer, r.Request).Backend
+	_, err := api.Call(r.Context(), backend.Client, computerapi.SetFromHomeRoute,
 		computerapi.SetFromHomeRequest{On: true})
 	return err
 }

@@ -20,11 +20,11 @@ func (syncPage) MoreTellersPath(t allapi.Task) string {
 }
 
 // proposeTellers opens a proposal of the tellers that the address names, and leads to its vote.
-func proposeTellers(v *kit.Request) (string, error) {
+func proposeTellers(r *kit.Request) (string, error) {
 	var cmd decide.OpenProposal
-	err := v.ReadView(func(at *api.Presenter) error {
+	err := r.ReadView(func(at *api.Presenter) error {
 		var seats []string
-		for _, typed := range v.URL.Query()["seat"] {
+		for _, typed := range r.URL.Query()["seat"] {
 			var key record.Key
 			err := key.UnmarshalText([]byte(typed))
 			if device, known := at.State.People.Devices.Get(key); err == nil && known {
@@ -40,5 +40,5 @@ func proposeTellers(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return v.Propose(cmd, "/sync")
+	return r.Propose(cmd, "/sync")
 }

@@ -82,8 +82,8 @@ func (ps qrParts) parcel() ([]byte, error) {
 }
 
 // postedParts returns the parts scanned so far. They travel in the form, so the server keeps no state between scans.
-func postedParts(v *kit.Request) (all qrParts) {
-	for _, code := range v.PostForm["part"] {
+func postedParts(r *kit.Request) (all qrParts) {
+	for _, code := range r.PostForm["part"] {
 		all, _ = all.with(code) // scanPart has already reported an invalid code
 	}
 	return all
@@ -105,51 +105,51 @@ func showQRSync(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // startQRSync shows the first parcel, which says what this computer has.
-func startQRSync(v *kit.Request) (string, error) {
-	parcel, err := v.Backend.Node.FileSyncer().Parcel(v.Context())
+func startQRSync(r *kit.Request) (string, error) {
+	parcel, err := r.Backend.Node.FileSyncer().Parcel(r.Context())
 	if err != nil {
 		return "", err
 	}
-	return showParcel(v, qrSyncPage{}, parcel)
+	return showParcel(r, qrSyncPage{}, parcel)
 }
 
-func scanPart(v *kit.Request) (string, error) {
-	code, err := shared.ScannedText(v)
+func scanPart(r *kit.Request) (string, error) {
+	code, err := shared.ScannedText(r)
 	if err == nil {
-		_, err = postedParts(v).with(code)
-		v.PostForm.Add("part", code)
+		_, err = postedParts(r).with(code)
+		r.PostForm.Add("part", code)
 	}
 	return kit.ShowAgain, err
 }
 
 // importParcel imports the scanned parcel and shows the reply.
-func importParcel(v *kit.Request) (string, error) {
-	parcel, err := postedParts(v).parcel()
-	v.PostForm.Del("part")
+func importParcel(r *kit.Request) (string, error) {
+	parcel, err := postedParts(r).parcel()
+	r.PostForm.Del("part")
 	if err != nil {
 		return "", err
 	}
-	carrier := v.Backend.Node.FileSyncer()
+	carrier := r.Backend.Node.FileSyncer()
 	carrier.KeepWaiting = true
-	turn, err := carrier.Exchange(v.Context(), parcel)
+	turn, err := carrier.Exchange(r.Context(), parcel)
 	if err != nil {
 		return "", err
 	}
 	d := qrSyncPage{Taken: turn.Taken, Gives: turn.Gives, Same: turn.Answer == nil}
 	if turn.Why != nil {
-		d.Wrong = v.LocalizeError(turn.Why)
+		d.Wrong = r.LocalizeError(turn.Why)
 	}
-	return showParcel(v, d, turn.Answer)
+	return showParcel(r, d, turn.Answer)
 }
 
-func showParcel(v *kit.Request, d qrSyncPage, parcel []byte) (string, error) {
+func showParcel(r *kit.Request, d qrSyncPage, parcel []byte) (string, error) {
 	for _, p := range partsOf(parcel) {
-		drawn, err := shared.DrawCode(p.String(), v.Say("QR code {0} of {1}", p.position, p.total))
+		drawn, err := shared.DrawCode(p.String(), r.Say("QR code {0} of {1}", p.position, p.total))
 		if err != nil {
 			return "", err
 		}
 		d.Shown = append(d.Shown, drawn)
 	}
-	v.Result = d
+	r.Result = d
 	return kit.ShowAgain, nil
 }

@@ -30,8 +30,8 @@ func showReversals(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "reversals", Title: "Undone confirmations", Data: reversalsPage{all}}, err
 }
 
-func repeatProposal(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/decisions/", decide.RepeatProposal{ID: v.Typed("id")})
+func repeatProposal(r *kit.Request) (string, error) {
+	return r.SignAndOpen("/decisions/", decide.RepeatProposal{ID: r.Typed("id")})
 }
 
 // repeatPaymentPath leads from a task to a form that has its person and amount filled in.

@@ -19,10 +19,10 @@ const replacementPath = "/sync/others"
 // each adds a signature until there are enough.
 type replacementPage struct {
 	replacementForm
-	Made   *computerapi.ReseatResponse // the replacement that was just started, signed or reviewed, or nil
-	Seats  []seatRow                   // the tellers of Made
-	Signed bool                        // whether the user has just signed Made
-	Advice *api.Localized              // why a replacement is needed, or nil if it is not
+	Made   *computerapi.ForcedChangeResponse // the replacement that was just started, signed or reviewed, or nil
+	Seats  []seatRow                         // the tellers of Made
+	Signed bool                              // whether the user has just signed Made
+	Advice *api.Localized                    // why a replacement is needed, or nil if it is not
 	// the data folder to found a new co-op from, if too few members are left to sign
 	Anew      string
 	Completes bool // whether Made has enough signatures with the user's, and others could still sign
@@ -39,7 +39,7 @@ func (d replacementPage) Text() string { return string(d.Made.File) }
 
 func showReplacement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d := replacementPage{OnlySigns: r.Query("sign") != ""}
-	if made, ok := r.Result.(computerapi.ReseatResponse); ok {
+	if made, ok := r.Result.(computerapi.ForcedChangeResponse); ok {
 		d.Made, d.Signed = &made, r.Typed("do") != "look"
 		others := slices.DeleteFunc(slices.Clone(made.Missing), func(w api.Who) bool { return w.ID == pr.Me.ID })
 		d.Completes = len(others) > 0 && len(made.Signed)+len(made.Missing)-len(others) >= made.Needs
@@ -83,8 +83,8 @@ func showReplacement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 var pastedReplacement = lazy.Regexp(`coop/1 reseat\s+((?:[A-Za-z0-9+/=]+[ \t]*(?:\n|$))+)`)
 
 // replacementText returns the replacement within the pasted message, or else the whole message.
-func replacementText(v *kit.Request) string {
-	pasted := kit.NormalizeNewlines(v.PostFormValue("text"))
+func replacementText(r *kit.Request) string {
+	pasted := kit.NormalizeNewlines(r.PostFormValue("text"))
 	found := pastedReplacement().FindStringSubmatch(pasted)
 	if found == nil {
 		return pasted
@@ -92,36 +92,36 @@ func replacementText(v *kit.Request) string {
 	return "coop/1 reseat\n" + strings.Join(strings.Fields(found[1]), "") + "\n"
 }
 
-func replaceTellers(v *kit.Request) (string, error) {
-	w := tellers.ReplaceTellers{Tellers: v.PostForm["who"], Again: v.Typed("again") != "", Words: v.Typed("words")}
+func replaceTellers(r *kit.Request) (string, error) {
+	cmd := tellers.ReplaceTellers{Tellers: r.PostForm["who"], Again: r.Typed("again") != "", Words: r.Typed("words")}
 	// Tellers who have come back by undoing a replacement may well be reachable.
-	err := v.ReadView(func(pr *api.Presenter) error { w.Force = len(tellers.UndoneTellers(pr.View)) > 0; return nil })
+	err := r.ReadView(func(pr *api.Presenter) error { cmd.Force = len(tellers.UndoneTellers(pr.View)) > 0; return nil })
 	if err != nil {
 		return "", err
 	}
-	return askReplacement(v.IdempotentContext(), v, computerapi.ReplaceTellersRoute, w)
+	return askReplacement(r.IdempotentContext(), r, computerapi.ReplaceTellersRoute, cmd)
 }
 
 // reviewReplacement uses no idempotency key, which stays free for the signature that follows.
-func reviewReplacement(v *kit.Request) (string, error) {
-	return askReplacement(v.Context(), v, computerapi.SignReseatRoute,
-		tellers.SignForcedChange{File: []byte(replacementText(v)), Look: true})
+func reviewReplacement(r *kit.Request) (string, error) {
+	return askReplacement(r.Context(), r, computerapi.SignForcedChangeRoute,
+		tellers.SignForcedChange{File: []byte(replacementText(r)), Look: true})
 }
 
-func signReplacement(v *kit.Request) (string, error) {
-	w := tellers.SignForcedChange{File: []byte(replacementText(v)), Again: v.Typed("again") != "",
-		Collect: v.Typed("do") == "collect", Words: v.Typed("words")}
-	return askReplacement(v.IdempotentContext(), v, computerapi.SignReseatRoute, w)
+func signReplacement(r *kit.Request) (string, error) {
+	cmd := tellers.SignForcedChange{File: []byte(replacementText(r)), Again: r.Typed("again") != "",
+		Collect: r.Typed("do") == "collect", Words: r.Typed("words")}
+	return askReplacement(r.IdempotentContext(), r, computerapi.SignForcedChangeRoute, cmd)
 }
 
 // askReplacement calls r and shows the resulting replacement on the same page.
 func askReplacement[Q any](
-	ctx context.Context, v *kit.Request, r api.Route[Q, computerapi.ReseatResponse], q Q,
+	ctx context.Context, r *kit.Request, route api.Route[Q, computerapi.ForcedChangeResponse], q Q,
 ) (string, error) {
-	made, err := api.Call(ctx, v.Backend.Client, r, q)
+	made, err := api.Call(ctx, r.Backend.Client, route, q)
 	if err != nil {
 		return "", err
 	}
-	v.Result = made
+	r.Result = made
 	return kit.ShowAgain, nil
 }

@@ -48,14 +48,14 @@ func readStep(number string) int {
 }
 
 // showTour shows a step. Only Alex's server may frame the pages, so Bo's forwards to it.
-func showTour(v *kit.Request, t Tour) kit.Page {
+func showTour(r *kit.Request, t Tour) kit.Page {
 	origins := t.Origins()
-	if "http://"+v.Host != origins[0] {
-		address := kit.LeadingTo(v.WithLanguage(t.OpenOther()), v.URL.RequestURI())
-		v.Writer.Header().Set("Refresh", "0; url="+address)
+	if "http://"+r.Host != origins[0] {
+		address := kit.LeadingTo(r.WithLanguage(t.OpenOther()), r.URL.RequestURI())
+		r.Writer.Header().Set("Refresh", "0; url="+address)
 		return kit.Page{Template: "next", Title: "One moment", Data: address}
 	}
-	d := tourPage{Step: readStep(v.Query("step")), Online: t.IsOnline()}
+	d := tourPage{Step: readStep(r.Query("step")), Online: t.IsOnline()}
 	draft, poll, request := t.Tour()
 	switch d.Step {
 	case writingStep:
@@ -70,55 +70,55 @@ func showTour(v *kit.Request, t Tour) kit.Page {
 		d.Alex = "/money"
 		d.Bo = "/payments/" + request
 	}
-	d.Bo = kit.LeadingTo(v.WithLanguage(t.OpenOther()), d.Bo)
-	v.AllowFrames(origins[:]...)
+	d.Bo = kit.LeadingTo(r.WithLanguage(t.OpenOther()), d.Bo)
+	r.AllowFrames(origins[:]...)
 	return kit.Page{Template: "tour", Title: "Tour", Style: "tour", Data: d}
 }
 
 // startTour opens a sample at the first step of its tour. A tour that was played needs a new sample.
-func startTour(v *kit.Request) (string, error) {
-	c, _ := hostOf(v)
-	if c.Tour != nil && !c.Tour.WasPlayed(v.Context()) {
-		return switchPlug(v)
+func startTour(r *kit.Request) (string, error) {
+	c, _ := hostOf(r)
+	if c.Tour != nil && !c.Tour.WasPlayed(r.Context()) {
+		return switchPlug(r)
 	}
 	if c.StartTour == nil {
 		return "", reason.New("window/none")
 	}
-	address, err := c.StartTour(v.Context(), v.Language.Tag)
+	address, err := c.StartTour(r.Context(), r.Language.Tag)
 	if err != nil {
 		return "", err
 	}
-	return forwardTo(v, kit.LeadingTo(v.WithLanguage(address), samplePath)), nil
+	return forwardTo(r, kit.LeadingTo(r.WithLanguage(address), samplePath)), nil
 }
 
 // switchPlug takes Bo online or offline, and leads to a step.
-func switchPlug(v *kit.Request) (string, error) {
-	if c, _ := hostOf(v); c.Tour != nil {
-		c.Tour.SetOnline(v.Context(), v.Typed("do") == "online")
+func switchPlug(r *kit.Request) (string, error) {
+	if c, _ := hostOf(r); c.Tour != nil {
+		c.Tour.SetOnline(r.Context(), r.Typed("do") == "online")
 	}
-	return samplePath + "?step=" + strconv.Itoa(readStep(v.Typed("step"))), nil
+	return samplePath + "?step=" + strconv.Itoa(readStep(r.Typed("step"))), nil
 }
 
 // openOtherWindow leads to the other member's Home. It has no plug, so Bo goes online first.
-func openOtherWindow(v *kit.Request) (string, error) {
-	c, _ := hostOf(v)
+func openOtherWindow(r *kit.Request) (string, error) {
+	c, _ := hostOf(r)
 	if c.Tour == nil {
 		return "/", nil
 	}
-	c.Tour.SetOnline(v.Context(), true)
-	return forwardTo(v, v.WithLanguage(c.Tour.OpenOther())), nil
+	c.Tour.SetOnline(r.Context(), true)
+	return forwardTo(r, r.WithLanguage(c.Tour.OpenOther())), nil
 }
 
 // createOwnCoop leads from a sample to the form that creates a real co-op.
-func createOwnCoop(v *kit.Request) (string, error) {
+func createOwnCoop(r *kit.Request) (string, error) {
 	const formPath = "/found"
-	c, _ := hostOf(v)
+	c, _ := hostOf(r)
 	if c.Tour == nil {
 		return formPath, nil
 	}
-	address, err := c.Tour.OpenEmpty(v.Context())
+	address, err := c.Tour.OpenEmpty(r.Context())
 	if err != nil {
 		return "", err
 	}
-	return forwardTo(v, kit.LeadingTo(v.WithLanguage(address), formPath)), nil
+	return forwardTo(r, kit.LeadingTo(r.WithLanguage(address), formPath)), nil
 }

@@ -46,18 +46,18 @@ func showNewDraft(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "draft-new", Title: "New draft"}, nil
 }
 
-func addDraft(v *kit.Request) (string, error) {
-	cmd := decide.DraftProposal{Title: v.Typed("title"), Text: v.Typed("text"), Continues: v.Query("discussion")}
-	return v.SignAndOpen("/drafts/", cmd)
+func addDraft(r *kit.Request) (string, error) {
+	cmd := decide.DraftProposal{Title: r.Typed("title"), Text: r.Typed("text"), Continues: r.Query("discussion")}
+	return r.SignAndOpen("/drafts/", cmd)
 }
 
 // commentOnDraft posts a comment from the page of a draft, where the field "text" is the draft itself. It keeps the
 // query of the address, which says whether the editor is open.
-func commentOnDraft(v *kit.Request) (string, error) {
-	cmd := market.Comment{About: v.PathValue("id"), Text: v.Typed("comment")}
-	return v.SignAndOpen(v.URL.RequestURI()+"#c-", cmd)
+func commentOnDraft(r *kit.Request) (string, error) {
+	cmd := market.Comment{About: r.PathValue("id"), Text: r.Typed("comment")}
+	return r.SignAndOpen(r.URL.RequestURI()+"#c-", cmd)
 }
 
-func retitleDraft(v *kit.Request) (string, error) {
-	return v.Sign(decide.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title")})
+func retitleDraft(r *kit.Request) (string, error) {
+	return r.Sign(decide.CorrectTitle{Proposal: r.PathValue("id"), Title: r.Typed("title")})
 }

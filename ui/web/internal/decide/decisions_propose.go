@@ -196,49 +196,49 @@ func (p proposePage) Link(pairs ...string) string {
 }
 
 // proposalCommand returns the command that the submitted form describes.
-func proposalCommand(v *kit.Request) (cmd decide.OpenProposal, err error) {
+func proposalCommand(r *kit.Request) (cmd decide.OpenProposal, err error) {
 	cmd = decide.OpenProposal{
-		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: v.Typed("type"),
-		Meeting: v.Query("meeting"), Board: v.Typed("board"), Secret: v.Typed("secret") != "",
+		Title: r.Typed("title"), Text: r.Typed("text"), Draft: r.Typed("draft"), Type: r.Typed("type"),
+		Meeting: r.Query("meeting"), Board: r.Typed("board"), Secret: r.Typed("secret") != "",
 	}
 	cmd.ByMembers = cmd.Board == ""
-	if kind := v.Query("what"); kind != pollKind && kind != "" {
-		cmd.Changes = []command.Change{service.AllEffects.ChangeFromForm(kind, command.Values(v.PostForm))}
+	if kind := r.Query("what"); kind != pollKind && kind != "" {
+		cmd.Changes = []command.Change{service.AllEffects.ChangeFromForm(kind, command.Values(r.PostForm))}
 	} else {
-		cmd.Rule = v.Typed("rule")
+		cmd.Rule = r.Typed("rule")
 	}
-	cmd.Closes = v.Typed("closes")
-	cmd.Days, err = v.OptionalNumber("days")
+	cmd.Closes = r.Typed("closes")
+	cmd.Days, err = r.OptionalNumber("days")
 	return cmd, err
 }
 
 // previewProposal shows the preview, unless the proposal would be refused.
-func previewProposal(v *kit.Request) (string, error) {
-	if err := settleProposedDraft(v); err != nil {
+func previewProposal(r *kit.Request) (string, error) {
+	if err := settleProposedDraft(r); err != nil {
 		return kit.ShowAgain, err
 	}
-	cmd, err := proposalCommand(v)
+	cmd, err := proposalCommand(r)
 	if err != nil {
 		return kit.ShowAgain, err
 	}
-	title, err := automaticTitle(v, cmd)
+	title, err := automaticTitle(r, cmd)
 	if err != nil {
 		return kit.ShowAgain, err
 	}
 	if cmd.Title == "" && cmd.Draft == "" && title != "" {
-		cmd.Title, v.Result = title, titleSuggested
-		v.PostForm.Set("title", title)
-		v.PostForm.Set("suggested", title) // so that the form does not offer it again for other effects
+		cmd.Title, r.Result = title, titleSuggested
+		r.PostForm.Set("title", title)
+		r.PostForm.Set("suggested", title) // so that the form does not offer it again for other effects
 	}
-	return kit.ShowAgain, v.Backend.Client.Try(v.Context(), cmd)
+	return kit.ShowAgain, r.Backend.Client.Try(r.Context(), cmd)
 }
 
 // titleSuggested is the value of [kit.Request.Result] after a title was generated.
 const titleSuggested = "title suggested"
 
 // automaticTitle returns a title that says what w changes, or "" for a poll.
-func automaticTitle(v *kit.Request, cmd decide.OpenProposal) (title string, err error) {
-	err = v.ReadView(func(at *api.Presenter) error {
+func automaticTitle(r *kit.Request, cmd decide.OpenProposal) (title string, err error) {
+	err = r.ReadView(func(at *api.Presenter) error {
 		terms, err := cmd.Terms(service.NewAuthor(at.View))
 		title = at.AutomaticTitle(terms.Effects)
 		return err
@@ -248,25 +248,25 @@ func automaticTitle(v *kit.Request, cmd decide.OpenProposal) (title string, err 
 
 // openDecision opens the proposal. If its draft has changed since the preview,
 // it shows the preview again, so that nobody proposes a text they have not seen.
-func openDecision(v *kit.Request) (string, error) {
-	cmd, err := proposalCommand(v)
+func openDecision(r *kit.Request) (string, error) {
+	cmd, err := proposalCommand(r)
 	if err != nil {
 		return "", err
 	}
-	return openAsPreviewed(v, cmd)
+	return openAsPreviewed(r, cmd)
 }
 
 // openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
-func openAsPreviewed(v *kit.Request, cmd decide.OpenProposal) (string, error) {
+func openAsPreviewed(r *kit.Request, cmd decide.OpenProposal) (string, error) {
 	if cmd.Draft != "" {
-		if err := settleProposedDraft(v); err != nil {
+		if err := settleProposedDraft(r); err != nil {
 			return kit.ShowAgain, err
 		}
-		now, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: cmd.Draft})
-		if err != nil || kit.FormatVersion(now.Version) != v.Typed("seen") {
+		now, err := kit.Call(r, decideapi.DraftRoute, api.IDRequest{ID: cmd.Draft})
+		if err != nil || kit.FormatVersion(now.Version) != r.Typed("seen") {
 			return kit.ShowAgain, err
 		}
 	}
-	cmd.Continues = continuedItem(v.URL.Query())
-	return v.Propose(cmd, "")
+	cmd.Continues = continuedItem(r.URL.Query())
+	return r.Propose(cmd, "")
 }

@@ -147,35 +147,35 @@ func showMeeting(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		Live: "head papers attendance polls minutes-now comments"}, err
 }
 
-func callMeeting(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/meetings/", decide.CallMeeting{
-		Title: v.Typed("title"), Start: v.Typed("day") + " " + v.Typed("start"), Place: v.Typed("place"),
-		Agenda: v.Typed("agenda"), Chair: v.Typed("chair"), Secretary: v.Typed("secretary"), End: v.Typed("end"),
-		Board: v.Typed("board"),
+func callMeeting(r *kit.Request) (string, error) {
+	return r.SignAndOpen("/meetings/", decide.CallMeeting{
+		Title: r.Typed("title"), Start: r.Typed("day") + " " + r.Typed("start"), Place: r.Typed("place"),
+		Agenda: r.Typed("agenda"), Chair: r.Typed("chair"), Secretary: r.Typed("secretary"), End: r.Typed("end"),
+		Board: r.Typed("board"),
 	})
 }
 
-func attendMeeting(v *kit.Request) (string, error) {
-	return v.Sign(decide.AttendMeeting{Meeting: v.PathValue("id"), Absent: v.Typed("do") == "absent"})
+func attendMeeting(r *kit.Request) (string, error) {
+	return r.Sign(decide.AttendMeeting{Meeting: r.PathValue("id"), Absent: r.Typed("do") == "absent"})
 }
 
-func signMinutes(v *kit.Request) (string, error) {
-	version, err := kit.PostedVersion(v)
+func signMinutes(r *kit.Request) (string, error) {
+	version, err := kit.PostedVersion(r)
 	if err != nil {
 		return "", err
 	}
-	if len(v.PostForm["present"]) == 0 { // the command would fill in a list that the user has just cleared
+	if len(r.PostForm["present"]) == 0 { // the command would fill in a list that the user has just cleared
 		return "", reason.New("meeting/nobody-ticked")
 	}
-	if err := settleMinutes(v, version); err != nil {
+	if err := settleMinutes(r, version); err != nil {
 		return "", err
 	}
-	return v.Sign(decide.SignMinutes{Meeting: v.PathValue("id"), Version: version, Present: v.PostForm["present"]})
+	return r.Sign(decide.SignMinutes{Meeting: r.PathValue("id"), Version: version, Present: r.PostForm["present"]})
 }
 
-func correctMinutes(v *kit.Request) (string, error) {
-	return v.Sign(decide.CorrectMinutes{
-		Meeting: v.PathValue("id"), Text: v.Typed("correction"), Confirm: v.Typed("confirm"),
+func correctMinutes(r *kit.Request) (string, error) {
+	return r.Sign(decide.CorrectMinutes{
+		Meeting: r.PathValue("id"), Text: r.Typed("correction"), Confirm: r.Typed("confirm"),
 	})
 }
 

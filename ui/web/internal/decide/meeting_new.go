@@ -72,9 +72,9 @@ func (d *meetingForm) fillFromPoll(pr *api.Presenter, poll, start string) error 
 }
 
 // meetAsPolled leads from a time poll to the form that calls a meeting. It signs nothing.
-func meetAsPolled(v *kit.Request) (string, error) {
-	query := url.Values{"poll": {v.PathValue("id")}}
-	if typed := v.Typed("time"); typed != "" {
+func meetAsPolled(r *kit.Request) (string, error) {
+	query := url.Values{"poll": {r.PathValue("id")}}
+	if typed := r.Typed("time"); typed != "" {
 		clock, ok := parse.Clock(typed)
 		if !ok {
 			return "", reason.New("date/needs-time")

@@ -46,18 +46,18 @@ func showMeetingEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // moveMeeting leaves out the times that were not edited, since the form shows neither seconds nor the last day.
-func moveMeeting(v *kit.Request) (string, error) {
+func moveMeeting(r *kit.Request) (string, error) {
 	cmd := decide.MoveMeeting{
-		Meeting: v.PathValue("id"), Title: v.EditedText("title"), Place: v.Edited("place"),
-		Agenda: v.EditedText("agenda"),
+		Meeting: r.PathValue("id"), Title: r.EditedText("title"), Place: r.Edited("place"),
+		Agenda: r.EditedText("agenda"),
 	}
-	if cmp.Or(v.Edited("day"), v.Edited("start")) != nil {
-		cmd.Start = v.Typed("day") + " " + v.Typed("start")
+	if cmp.Or(r.Edited("day"), r.Edited("start")) != nil {
+		cmd.Start = r.Typed("day") + " " + r.Typed("start")
 	}
-	if cmp.Or(v.Edited("start"), v.Edited("end")) != nil {
-		cmd.End = v.Typed("end")
+	if cmp.Or(r.Edited("start"), r.Edited("end")) != nil {
+		cmd.End = r.Typed("end")
 	}
-	return v.SignAndConfirm(cmd, v.Say("Meeting updated. Everyone is notified."), "/meetings/"+cmd.Meeting)
+	return r.SignAndConfirm(cmd, r.Say("Meeting updated. Everyone is notified."), "/meetings/"+cmd.Meeting)
 }
 
 // meetingElectionPage is the form that puts an election on a meeting's agenda.
@@ -85,26 +85,26 @@ func showMeetingElection(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "meeting-election", Title: "Add an election", Data: d}, err
 }
 
-func addMeetingElection(v *kit.Request) (string, error) {
-	seats, err := postedSeats(v)
+func addMeetingElection(r *kit.Request) (string, error) {
+	seats, err := postedSeats(r)
 	cmd := decide.OpenProposal{
-		Meeting: v.PathValue("id"), Title: v.Typed("title"), Type: v.Typed("type"), Role: v.Typed("role"),
-		Seats: seats, Until: v.Typed("until"), Stay: postedStay(v, v.Typed("role")),
+		Meeting: r.PathValue("id"), Title: r.Typed("title"), Type: r.Typed("type"), Role: r.Typed("role"),
+		Seats: seats, Until: r.Typed("until"), Stay: postedStay(r, r.Typed("role")),
 	}
-	cmd.Title = cmp.Or(cmd.Title, v.Language.Say("Election: {0}", v.Term(cmd.Role)))
-	for _, id := range v.PostForm["candidate"] {
+	cmd.Title = cmp.Or(cmd.Title, r.Language.Say("Election: {0}", r.Term(cmd.Role)))
+	for _, id := range r.PostForm["candidate"] {
 		cmd.Options = append(cmd.Options, decide.PollOption{Person: id})
 	}
 	if err != nil || cmd.Options == nil {
 		return "", cmp.Or(err, error(reason.New("room/candidates")))
 	}
-	cmd.Secret = v.Typed("secret") != ""
+	cmd.Secret = r.Typed("secret") != ""
 	if cmd.Type == "approve" {
 		cmd.Top = cmd.Seats
 	}
-	if v.Query("then") == "agenda" {
-		_, err = v.Do(cmd)
+	if r.Query("then") == "agenda" {
+		_, err = r.Do(cmd)
 		return "/meetings/" + url.PathEscape(cmd.Meeting), err
 	}
-	return v.SignAndOpen("/decisions/", cmd)
+	return r.SignAndOpen("/decisions/", cmd)
 }

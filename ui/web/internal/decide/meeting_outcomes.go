@@ -31,16 +31,16 @@ func outcomeOf(pr *api.Presenter, p decideapi.Proposal) *decideapi.Outcome {
 	return &o
 }
 
-func reportOutcome(v *kit.Request) (string, error) {
-	progress, ok := parse.Int[int](v.Typed("progress"))
+func reportOutcome(r *kit.Request) (string, error) {
+	progress, ok := parse.Int[int](r.Typed("progress"))
 	if !ok {
 		return "", reason.New("outcome/progress")
 	}
-	cmd := decide.ReportOutcome{Proposal: v.PathValue("id"), Text: v.Typed("text"), Progress: &progress}
-	if cmd.State = v.Typed("state"); cmd.State == "" && progress < 100 { // finished work needs no review
-		cmd.Review = new(v.Typed("review"))
+	cmd := decide.ReportOutcome{Proposal: r.PathValue("id"), Text: r.Typed("text"), Progress: &progress}
+	if cmd.State = r.Typed("state"); cmd.State == "" && progress < 100 { // finished work needs no review
+		cmd.Review = new(r.Typed("review"))
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }
 
 // OutcomeState words how far a decision has been carried out.

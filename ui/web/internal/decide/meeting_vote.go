@@ -105,28 +105,28 @@ func possibleCandidates(pr *api.Presenter, role string) []api.Who {
 	})
 }
 
-func amendItem(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[decide.AmendItem](v, "proposal")
-	cmd.Amounts = v.PostForm["amount"]
+func amendItem(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[decide.AmendItem](r, "proposal")
+	cmd.Amounts = r.PostForm["amount"]
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }
 
-func nominateCandidate(v *kit.Request) (string, error) {
-	return v.Sign(decide.NominateCandidate{
-		Proposal: v.PathValue("id"), Person: v.Typed("person"), Withdraw: v.Typed("do") == "stand-down",
+func nominateCandidate(r *kit.Request) (string, error) {
+	return r.Sign(decide.NominateCandidate{
+		Proposal: r.PathValue("id"), Person: r.Typed("person"), Withdraw: r.Typed("do") == "stand-down",
 	})
 }
 
-func voteByProxy(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[decide.VoteByProxy](v, "proposal")
+func voteByProxy(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[decide.VoteByProxy](r, "proposal")
 	if err == nil {
-		cmd.Choices, err = ballotChoices(v)
+		cmd.Choices, err = ballotChoices(r)
 	}
 	if err != nil {
 		return "", err
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }

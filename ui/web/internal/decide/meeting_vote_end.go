@@ -101,24 +101,24 @@ func (d endVotePage) OnPaper() bool {
 }
 
 // endVote signs the votes in the form. With do=confirm, it signs those of the other officer.
-func endVote(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[decide.ConcludeItem](v, "proposal")
+func endVote(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[decide.ConcludeItem](r, "proposal")
 	if err != nil {
 		return "", err
 	}
-	cmd.Room = &decide.BoardVotes{Confirm: v.Typed("confirm"), CastingVote: v.Typed("casting")}
-	if v.Typed("do") != "confirm" {
-		cmd.Room.Votes, cmd.Room.Papers = []decide.DirectorVote{}, postedPairs(v, "total-")
-		for _, f := range v.FilledFields("vote-") {
+	cmd.Room = &decide.BoardVotes{Confirm: r.Typed("confirm"), CastingVote: r.Typed("casting")}
+	if r.Typed("do") != "confirm" {
+		cmd.Room.Votes, cmd.Room.Papers = []decide.DirectorVote{}, postedPairs(r, "total-")
+		for _, f := range r.FilledFields("vote-") {
 			director, _, _ := strings.Cut(f.Name, ".") // the fields for further seats are numbered
 			i := slices.IndexFunc(cmd.Room.Votes, func(o decide.DirectorVote) bool { return o.Director == director })
 			if i < 0 {
-				vote := decide.DirectorVote{Director: director, Reason: v.Typed("reason-" + director)}
+				vote := decide.DirectorVote{Director: director, Reason: r.Typed("reason-" + director)}
 				i, cmd.Room.Votes = len(cmd.Room.Votes), append(cmd.Room.Votes, vote)
 			}
 			cmd.Room.Votes[i].Choices = append(cmd.Room.Votes[i].Choices, f.Value)
 		}
 	}
-	_, err = v.Do(cmd)
+	_, err = r.Do(cmd)
 	return "/items/" + cmd.Proposal, err
 }

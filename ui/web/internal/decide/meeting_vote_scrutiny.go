@@ -56,16 +56,16 @@ func showRoll(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // postedPairs returns NAME=VALUE for each filled field whose name is prefix and NAME.
-func postedPairs(v *kit.Request, prefix string) (all []string) {
-	for _, f := range v.FilledFields(prefix) {
+func postedPairs(r *kit.Request, prefix string) (all []string) {
+	for _, f := range r.FilledFields(prefix) {
 		all = append(all, f.Name+"="+f.Value)
 	}
 	return all
 }
 
-func signRoll(v *kit.Request) (string, error) {
-	return v.Sign(decide.SignAttendance{
-		Meeting: v.PathValue("id"), Present: v.PostForm["present"], Proxies: postedPairs(v, "holder-"),
+func signRoll(r *kit.Request) (string, error) {
+	return r.Sign(decide.SignAttendance{
+		Meeting: r.PathValue("id"), Present: r.PostForm["present"], Proxies: postedPairs(r, "holder-"),
 	})
 }
 
@@ -147,13 +147,13 @@ func (d roomCountPage) Papers() string {
 	return lines.String()
 }
 
-func signRoomCount(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[decide.SignCount](v, "proposal")
-	cmd.Totals, cmd.RunOff, cmd.OnPaper = postedPairs(v, "total-"), postedPairs(v, "again-"), v.Typed("how") == "paper"
-	cmd.FromApp = v.Typed("app") == "add"
+func signRoomCount(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[decide.SignCount](r, "proposal")
+	cmd.Totals, cmd.RunOff, cmd.OnPaper = postedPairs(r, "total-"), postedPairs(r, "again-"), r.Typed("how") == "paper"
+	cmd.FromApp = r.Typed("app") == "add"
 	cmd.KeepList = true
-	cmd.CastingVote, cmd.Majority = v.Typed("casting"), v.Typed("first") == "absolute"
-	file, layout, unread := shared.CarryTable(v)
+	cmd.CastingVote, cmd.Majority = r.Typed("casting"), r.Typed("first") == "absolute"
+	file, layout, unread := shared.CarryTable(r)
 	if unread == nil {
 		cmd.Papers = ""
 		cmd.BLT, unread = charset.Text(file, layout.Encoding)
@@ -163,9 +163,9 @@ func signRoomCount(v *kit.Request) (string, error) {
 	if err := cmp.Or(err, unread); err != nil {
 		return "", err
 	}
-	path, err := v.Sign(cmd)
+	path, err := r.Sign(cmd)
 	refusal, refused := errors.AsType[*api.Error](err)
-	if refused && refusal.Code == "room/count-form" && v.PostForm.Has("voters") && cmd.Voters == 0 {
+	if refused && refusal.Code == "room/count-form" && r.PostForm.Has("voters") && cmd.Voters == 0 {
 		err = reason.New("room/no-voters")
 	}
 	return path, err
@@ -180,6 +180,6 @@ func (d roomCountPage) AppVotes() string {
 	return "omit"
 }
 
-func removeResult(v *kit.Request) (string, error) {
-	return v.Sign(decide.SignCount{Proposal: v.PathValue("id"), Remove: true})
+func removeResult(r *kit.Request) (string, error) {
+	return r.Sign(decide.SignCount{Proposal: r.PathValue("id"), Remove: true})
 }

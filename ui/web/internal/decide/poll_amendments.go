@@ -29,16 +29,16 @@ func showAmendmentForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "amendment-new", Title: "Propose an amendment", Data: d, Style: "polls"}, nil
 }
 
-func previewAmendment(v *kit.Request) (string, error) {
-	return v.Review(kit.DecodeForm[decide.ProposeAmendment](v, "proposal"))
+func previewAmendment(r *kit.Request) (string, error) {
+	return r.Review(kit.DecodeForm[decide.ProposeAmendment](r, "proposal"))
 }
 
-func proposeAmendment(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[decide.ProposeAmendment](v, "proposal")
+func proposeAmendment(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[decide.ProposeAmendment](r, "proposal")
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/decisions/"+cmd.Proposal+"/amendments/", cmd)
+	return r.SignAndOpen("/decisions/"+cmd.Proposal+"/amendments/", cmd)
 }
 
 // amendmentPage shows one amendment with the whole text.
@@ -79,23 +79,23 @@ func changedSentences(a decideapi.Amendment) []shared.Excerpt {
 }
 
 // acceptAmendment accepts the version that the page showed, and no other.
-func acceptAmendment(v *kit.Request) (string, error) {
-	a, err := kit.Call(v, decideapi.AmendmentRoute, api.IDRequest{ID: v.PathValue("amendment")})
+func acceptAmendment(r *kit.Request) (string, error) {
+	a, err := kit.Call(r, decideapi.AmendmentRoute, api.IDRequest{ID: r.PathValue("amendment")})
 	if err != nil {
 		return "", err
 	}
-	if kit.FormatVersion(a.Version) != v.Typed("seen") {
+	if kit.FormatVersion(a.Version) != r.Typed("seen") {
 		return "", reason.New("amend/changed")
 	}
-	_, err = v.Do(decide.AcceptAmendment{Amendment: a.ID.String(), Version: a.Version})
+	_, err = r.Do(decide.AcceptAmendment{Amendment: a.ID.String(), Version: a.Version})
 	return "/decisions/" + a.Proposal.ID.String(), err
 }
 
-func refuseAmendment(v *kit.Request) (string, error) {
-	return v.Sign(decide.RefuseAmendment{Amendment: v.PathValue("amendment"), Note: v.Typed("note")})
+func refuseAmendment(r *kit.Request) (string, error) {
+	return r.Sign(decide.RefuseAmendment{Amendment: r.PathValue("amendment"), Note: r.Typed("note")})
 }
 
-func promoteAmendment(v *kit.Request) (string, error) {
-	cmd := decide.PromoteAmendment{Amendment: v.PathValue("amendment"), Title: v.Typed("title")}
-	return v.SignAndOpen("/decisions/", cmd)
+func promoteAmendment(r *kit.Request) (string, error) {
+	cmd := decide.PromoteAmendment{Amendment: r.PathValue("amendment"), Title: r.Typed("title")}
+	return r.SignAndOpen("/decisions/", cmd)
 }

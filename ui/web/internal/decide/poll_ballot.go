@@ -96,16 +96,16 @@ func allowsBlocking(r decideapi.Result) bool {
 }
 
 // ballotChoices returns the choices of the posted ballot, in the syntax of [decide.CastBallot].
-func ballotChoices(v *kit.Request) ([]string, error) {
-	choices, byPlace := slices.Clone(v.PostForm["option"]), map[int]string{}
-	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
-		if v.Typed(name) == "" {
+func ballotChoices(r *kit.Request) ([]string, error) {
+	choices, byPlace := slices.Clone(r.PostForm["option"]), map[int]string{}
+	for _, name := range slices.Sorted(maps.Keys(r.PostForm)) {
+		if r.Typed(name) == "" {
 			continue
 		}
 		if number, ok := strings.CutPrefix(name, markPrefix); ok {
-			choices = append(choices, "#"+number+"="+v.Typed(name))
+			choices = append(choices, "#"+number+"="+r.Typed(name))
 		} else if number, ok := strings.CutPrefix(name, placePrefix); ok {
-			place, err := v.OptionalNumber(name)
+			place, err := r.OptionalNumber(name)
 			if err != nil {
 				return nil, err
 			}
@@ -118,23 +118,23 @@ func ballotChoices(v *kit.Request) ([]string, error) {
 	for _, place := range slices.Sorted(maps.Keys(byPlace)) {
 		choices = append(choices, byPlace[place])
 	}
-	if len(choices) == 0 && v.Typed("opposable") != "" { // an empty ballot would oppose everyone
+	if len(choices) == 0 && r.Typed("opposable") != "" { // an empty ballot would oppose everyone
 		return nil, reason.New("choice/unmarked")
 	}
 	return choices, nil
 }
 
 // castBallot casts the posted ballot, on the revision that the page showed.
-func castBallot(v *kit.Request) (string, error) {
-	cmd := decide.CastBallot{Proposal: v.PathValue("id"), Reason: v.Typed("reason")}
+func castBallot(r *kit.Request) (string, error) {
+	cmd := decide.CastBallot{Proposal: r.PathValue("id"), Reason: r.Typed("reason")}
 	var err error
-	if cmd.Choices, err = ballotChoices(v); err != nil {
+	if cmd.Choices, err = ballotChoices(r); err != nil {
 		return "", err
 	}
-	if cmd.Revision, err = v.OptionalNumber("revision"); err != nil {
+	if cmd.Revision, err = r.OptionalNumber("revision"); err != nil {
 		return "", err
 	}
-	_, err = v.DoOrKeep(cmd)
+	_, err = r.DoOrKeep(cmd)
 	return "#tally", err
 }
 

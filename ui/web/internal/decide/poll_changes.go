@@ -36,8 +36,8 @@ type optionChange struct {
 func optionKey(o decide.PollOption) string { return cmp.Or(o.Text, o.When, o.Person) }
 
 // postedChanges returns the changes that the posted form carries.
-func postedChanges(v *kit.Request) (all []optionChange, err error) {
-	for _, value := range v.PostForm[changeField] {
+func postedChanges(r *kit.Request) (all []optionChange, err error) {
+	for _, value := range r.PostForm[changeField] {
 		var c optionChange
 		if json.Unmarshal([]byte(value), &c) != nil {
 			return nil, reason.New("request/field", changeField)
@@ -60,32 +60,32 @@ func addChanges(options []decide.PollOption, changes ...optionChange) error {
 }
 
 // attachChange adds the change that was just filled in to the form, unless the poll would be refused with it.
-func attachChange(v *kit.Request) (string, error) {
-	cmd, err := pollCommand(v)
+func attachChange(r *kit.Request) (string, error) {
+	cmd, err := pollCommand(r)
 	if err != nil {
 		return kit.ShowAgain, err
 	}
 	values := command.Values{}
-	for name, typed := range v.PostForm {
+	for name, typed := range r.PostForm {
 		if name, ok := strings.CutPrefix(name, effectPrefix); ok {
 			values[name] = typed
 		}
 	}
-	c := optionChange{v.Typed(targetField), service.AllEffects.ChangeFromForm(v.Typed(kindField), values)}
+	c := optionChange{r.Typed(targetField), service.AllEffects.ChangeFromForm(r.Typed(kindField), values)}
 	if err := addChanges(cmd.Options, c); err != nil {
 		return kit.ShowAgain, err
 	}
-	if err := v.Backend.Client.Try(v.Context(), cmd); err != nil {
+	if err := r.Backend.Client.Try(r.Context(), cmd); err != nil {
 		return kit.ShowAgain, err
 	}
 	encoded, err := json.Marshal(c)
-	v.PostForm.Add(changeField, string(encoded))
+	r.PostForm.Add(changeField, string(encoded))
 	return kit.ShowAgain, err
 }
 
 // pollFields returns the posted fields that describe the poll, for the next step to carry along.
-func pollFields(v *kit.Request) []kit.Field {
-	return slices.DeleteFunc(v.InputFields(), func(f kit.Field) bool {
+func pollFields(r *kit.Request) []kit.Field {
+	return slices.DeleteFunc(r.InputFields(), func(f kit.Field) bool {
 		return slices.Contains([]string{"seen", targetField, kindField}, f.Name) ||
 			strings.HasPrefix(f.Name, effectPrefix)
 	})

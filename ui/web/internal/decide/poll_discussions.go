@@ -41,6 +41,6 @@ func showDiscussion(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		Live: "head current comments"}, nil
 }
 
-func startDiscussion(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/discussions/", decide.StartDiscussion{Title: v.Typed("title"), Text: v.Typed("text")})
+func startDiscussion(r *kit.Request) (string, error) {
+	return r.SignAndOpen("/discussions/", decide.StartDiscussion{Title: r.Typed("title"), Text: r.Typed("text")})
 }

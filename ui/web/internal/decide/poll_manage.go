@@ -37,45 +37,45 @@ func showManagement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error)
 }
 
 // changePoll executes a command, and returns to the poll's page.
-func changePoll(v *kit.Request, cmd command.Command) (string, error) {
-	_, err := v.Do(cmd)
-	return "/decisions/" + v.PathValue("id"), err
+func changePoll(r *kit.Request, cmd command.Command) (string, error) {
+	_, err := r.Do(cmd)
+	return "/decisions/" + r.PathValue("id"), err
 }
 
-func extendPoll(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[decide.ExtendProposal](v, "proposal")
+func extendPoll(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[decide.ExtendProposal](r, "proposal")
 	if err != nil {
 		return "", err
 	}
-	return changePoll(v, cmd)
+	return changePoll(r, cmd)
 }
 
-func withdrawPoll(v *kit.Request) (string, error) {
-	return changePoll(v, decide.WithdrawPoll{Proposal: v.PathValue("id"), Note: v.Typed("note")})
+func withdrawPoll(r *kit.Request) (string, error) {
+	return changePoll(r, decide.WithdrawPoll{Proposal: r.PathValue("id"), Note: r.Typed("note")})
 }
 
-func retitlePoll(v *kit.Request) (string, error) {
-	cmd := decide.CorrectTitle{Proposal: v.PathValue("id"), Title: v.Typed("title"), Restart: v.Typed("restart") != ""}
-	return v.SignAndOpen("/decisions/", cmd)
+func retitlePoll(r *kit.Request) (string, error) {
+	cmd := decide.CorrectTitle{Proposal: r.PathValue("id"), Title: r.Typed("title"), Restart: r.Typed("restart") != ""}
+	return r.SignAndOpen("/decisions/", cmd)
 }
 
-func remindVoters(v *kit.Request) (string, error) {
-	return changePoll(v, decide.RemindVoters{Proposal: v.PathValue("id")})
+func remindVoters(r *kit.Request) (string, error) {
+	return changePoll(r, decide.RemindVoters{Proposal: r.PathValue("id")})
 }
 
-func addPollOption(v *kit.Request) (string, error) {
-	cmd := decide.AddOption{Proposal: v.PathValue("id")}
-	if posted := pollOptions(v); len(posted) > 0 {
+func addPollOption(r *kit.Request) (string, error) {
+	cmd := decide.AddOption{Proposal: r.PathValue("id")}
+	if posted := pollOptions(r); len(posted) > 0 {
 		cmd.Text = posted[0].Text
 		cmd.When = posted[0].When
 		cmd.Person = posted[0].Person
 	}
-	return changePoll(v, cmd)
+	return changePoll(r, cmd)
 }
 
-func secondChange(v *kit.Request) (string, error) {
-	cancel := v.PostForm.Has("cancel")
-	return v.Sign(decide.SecondChange{Proposal: v.PathValue("id"), Request: v.Typed("request"), Cancel: cancel})
+func secondChange(r *kit.Request) (string, error) {
+	cancel := r.PostForm.Has("cancel")
+	return r.Sign(decide.SecondChange{Proposal: r.PathValue("id"), Request: r.Typed("request"), Cancel: cancel})
 }
 
 // NeedsMeeting reports whether more than a third of the members cannot vote in the app.

@@ -108,14 +108,14 @@ func (p newPollPage) DefaultSeats() int { return usualSeats(p.Role) }
 func (newPollPage) DefaultTop() int { return decide.DefaultTop }
 
 // timeSlots returns the posted rows of a time poll's form that are not empty.
-func timeSlots(v *kit.Request) (slots []timeSlot) {
+func timeSlots(r *kit.Request) (slots []timeSlot) {
 	at := func(name string, row int) string {
-		if row >= len(v.PostForm[name]) {
+		if row >= len(r.PostForm[name]) {
 			return ""
 		}
-		return strings.TrimSpace(v.PostForm[name][row])
+		return strings.TrimSpace(r.PostForm[name][row])
 	}
-	for row := range v.PostForm["day"] {
+	for row := range r.PostForm["day"] {
 		if slot := (timeSlot{at("day", row), at("start", row), at("end", row)}); slot != (timeSlot{}) {
 			slots = append(slots, slot)
 		}
@@ -124,45 +124,45 @@ func timeSlots(v *kit.Request) (slots []timeSlot) {
 }
 
 // checkSlotsHaveDays refuses a row of a time poll's form that has only a time.
-func checkSlotsHaveDays(v *kit.Request) error {
-	if i := slices.IndexFunc(timeSlots(v), func(slot timeSlot) bool { return slot.Day == "" }); i >= 0 {
+func checkSlotsHaveDays(r *kit.Request) error {
+	if i := slices.IndexFunc(timeSlots(r), func(slot timeSlot) bool { return slot.Day == "" }); i >= 0 {
 		return reason.New("option/no-day", i+1)
 	}
 	return nil
 }
 
 // pollOptions returns the options, times or candidates of the posted form.
-func pollOptions(v *kit.Request) (all []decide.PollOption) {
-	for _, line := range v.TypedLines("options") {
+func pollOptions(r *kit.Request) (all []decide.PollOption) {
+	for _, line := range r.TypedLines("options") {
 		all = append(all, decide.PollOption{Text: line})
 	}
-	for _, slot := range timeSlots(v) {
+	for _, slot := range timeSlots(r) {
 		when := strings.TrimSuffix(slot.Day+" "+slot.Start+"-"+slot.End, "-")
 		all = append(all, decide.PollOption{When: strings.TrimSpace(when)})
 	}
-	for _, id := range v.PostForm["candidate"] {
+	for _, id := range r.PostForm["candidate"] {
 		all = append(all, decide.PollOption{Person: id})
 	}
 	return all
 }
 
 // pollCommand returns the command that the posted form describes.
-func pollCommand(v *kit.Request) (cmd decide.OpenProposal, err error) {
-	if v.Query("for") == "" {
-		return proposalCommand(v)
+func pollCommand(r *kit.Request) (cmd decide.OpenProposal, err error) {
+	if r.Query("for") == "" {
+		return proposalCommand(r)
 	}
-	purpose := findPurpose(v.Translator, v.Query("for"))
+	purpose := findPurpose(r.Translator, r.Query("for"))
 	if purpose == nil {
 		return cmd, reason.New("request/field", "for")
 	}
 	cmd = decide.OpenProposal{
-		Title: v.Typed("title"), Text: v.Typed("text"), Draft: v.Typed("draft"), Type: string(purpose.pollType()),
-		Options: pollOptions(v), Role: strings.Join(strings.Fields(v.Typed("role")), "-"), Until: v.Typed("until"),
-		Meeting: v.Typed("meeting"), Closes: v.Typed("closes"), Secret: v.Typed("secret") != "",
+		Title: r.Typed("title"), Text: r.Typed("text"), Draft: r.Typed("draft"), Type: string(purpose.pollType()),
+		Options: pollOptions(r), Role: strings.Join(strings.Fields(r.Typed("role")), "-"), Until: r.Typed("until"),
+		Meeting: r.Typed("meeting"), Closes: r.Typed("closes"), Secret: r.Typed("secret") != "",
 	}
-	cmd.Stay = postedStay(v, cmd.Role)
+	cmd.Stay = postedStay(r, cmd.Role)
 	if purpose.pollType() == tally.TypeSimple {
-		cmd.Rule = v.Typed("rule")
+		cmd.Rule = r.Typed("rule")
 	}
 	switch {
 	case purpose.Name != forNominations && purpose.Name != forElection:
@@ -170,30 +170,30 @@ func pollCommand(v *kit.Request) (cmd decide.OpenProposal, err error) {
 		return cmd, reason.New("election/no-role")
 	case cmd.Title != "":
 	case purpose.Name == forNominations:
-		cmd.Title = v.Language.Say("Nominations: {0}", v.Term(cmd.Role))
+		cmd.Title = r.Language.Say("Nominations: {0}", r.Term(cmd.Role))
 	default:
-		cmd.Title = v.Language.Say("Election: {0}", v.Term(cmd.Role))
+		cmd.Title = r.Language.Say("Election: {0}", r.Term(cmd.Role))
 	}
-	changes, err := postedChanges(v)
-	errs := [...]error{3: err, 4: addChanges(cmd.Options, changes...), 5: checkSlotsHaveDays(v)}
-	cmd.Seats, errs[0] = v.OptionalNumber("seats")
-	cmd.Top, errs[1] = v.OptionalNumber("top")
-	cmd.Days, errs[2] = v.OptionalNumber("days")
+	changes, err := postedChanges(r)
+	errs := [...]error{3: err, 4: addChanges(cmd.Options, changes...), 5: checkSlotsHaveDays(r)}
+	cmd.Seats, errs[0] = r.OptionalNumber("seats")
+	cmd.Top, errs[1] = r.OptionalNumber("top")
+	cmd.Days, errs[2] = r.OptionalNumber("days")
 	return cmd, cmp.Or(errs[:]...)
 }
 
-func previewPoll(v *kit.Request) (string, error) {
-	if err := settleProposedDraft(v); err != nil {
+func previewPoll(r *kit.Request) (string, error) {
+	if err := settleProposedDraft(r); err != nil {
 		return kit.ShowAgain, err
 	}
-	return v.Review(pollCommand(v))
+	return r.Review(pollCommand(r))
 }
 
 // openPoll opens the poll. If its draft has changed since the preview, it shows the preview again.
-func openPoll(v *kit.Request) (string, error) {
-	cmd, err := pollCommand(v)
+func openPoll(r *kit.Request) (string, error) {
+	cmd, err := pollCommand(r)
 	if err != nil {
 		return "", err
 	}
-	return openAsPreviewed(v, cmd)
+	return openAsPreviewed(r, cmd)
 }

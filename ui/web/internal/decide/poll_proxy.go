@@ -44,12 +44,12 @@ func showProxies(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return out, cmp.Or(err, meetingsErr, membersErr, openErr)
 }
 
-func giveProxy(v *kit.Request) (string, error) {
-	cmd := decide.SetProxy{Holder: v.Typed("who")}
-	if id, ok := strings.CutPrefix(v.Typed("scope"), meetingScope); ok {
+func giveProxy(r *kit.Request) (string, error) {
+	cmd := decide.SetProxy{Holder: r.Typed("who")}
+	if id, ok := strings.CutPrefix(r.Typed("scope"), meetingScope); ok {
 		cmd.Meeting = id
 	} else {
 		cmd.Proposal = strings.TrimPrefix(id, proposalScope)
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }

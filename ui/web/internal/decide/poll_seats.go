@@ -31,14 +31,14 @@ func severalSeats(pr *api.Presenter) map[string]int {
 }
 
 // postedSeats returns the seats of a posted election. If that field is empty, they are those of the posted role.
-func postedSeats(v *kit.Request) (int, error) {
-	if seats, err := v.OptionalNumber("seats"); seats > 0 || err != nil {
+func postedSeats(r *kit.Request) (int, error) {
+	if seats, err := r.OptionalNumber("seats"); seats > 0 || err != nil {
 		return seats, err
 	}
-	all, err := kit.Call(v, decideapi.RolesRoute, api.Nothing{})
+	all, err := kit.Call(r, decideapi.RolesRoute, api.Nothing{})
 	for _, role := range all.Roles {
-		if strings.EqualFold(role.Name, v.Typed("role")) {
-			return max(1, usualSeats(role)-len(postedStay(v, role.Name))), nil
+		if strings.EqualFold(role.Name, r.Typed("role")) {
+			return max(1, usualSeats(role)-len(postedStay(r, role.Name))), nil
 		}
 	}
 	return 1, err
@@ -56,6 +56,6 @@ func sharedRoles(pr *api.Presenter) (shared []decideapi.Role) {
 }
 
 // postedStay returns the holders of a role who were ticked to keep their seats.
-func postedStay(v *kit.Request, role string) []string {
-	return v.PostForm["stay-"+decide.RoleName(role)]
+func postedStay(r *kit.Request, role string) []string {
+	return r.PostForm["stay-"+decide.RoleName(role)]
 }

@@ -24,25 +24,25 @@ func downloadPollTemplate(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Download: &kit.Download{Name: "template-" + t.ID.Short() + ".json", Body: t.File()}}, err
 }
 
-func savePollTemplate(v *kit.Request) (string, error) {
-	cmd := decide.SavePollTemplate{PollOutline: decide.PollOutline{Name: v.Typed("name")}, Proposal: v.PathValue("id")}
-	return v.SignAndConfirm(cmd, v.Say("Saved."), templatesPath)
+func savePollTemplate(r *kit.Request) (string, error) {
+	cmd := decide.SavePollTemplate{PollOutline: decide.PollOutline{Name: r.Typed("name")}, Proposal: r.PathValue("id")}
+	return r.SignAndConfirm(cmd, r.Say("Saved."), templatesPath)
 }
 
-func importPollTemplate(v *kit.Request) (string, error) {
+func importPollTemplate(r *kit.Request) (string, error) {
 	limit := func([]byte) (int64, error) { return decideapi.MaxTemplateBytes, reason.New("template/file") }
-	file, err := shared.PostedImportFile(v, limit)
+	file, err := shared.PostedImportFile(r, limit)
 	if err != nil {
 		return "", err
 	}
-	cmd, err := decideapi.ReadPollTemplate(file, v.Typed("encoding"))
-	if shared.AsksEncoding(v, err) {
-		v.PostForm.Set("packed", kit.PackFile(file))
+	cmd, err := decideapi.ReadPollTemplate(file, r.Typed("encoding"))
+	if shared.AsksEncoding(r, err) {
+		r.PostForm.Set("packed", kit.PackFile(file))
 	}
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(cmd, v.Say("Saved."), templatesPath)
+	return r.SignAndConfirm(cmd, r.Say("Saved."), templatesPath)
 }
 
 // fillPresets takes the initial values of the form from the chosen template.

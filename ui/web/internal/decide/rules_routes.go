@@ -49,10 +49,10 @@ func describeNeededUpgrade(f kit.Frame, c *kit.TaskCard) {
 
 // ProposeUpgrade starts the vote on the newest rules that enough tellers know. If there is such a vote already, it
 // leads to Home, which says so.
-func ProposeUpgrade(v *kit.Request) (string, error) {
+func ProposeUpgrade(r *kit.Request) (string, error) {
 	var version int64
 	isDue := false
-	err := v.ReadView(func(pr *api.Presenter) error {
+	err := r.ReadView(func(pr *api.Presenter) error {
 		version = pr.NextRules()
 		isDue = pr.MustUpgrade() && !pr.IsUpgradeUnderVote()
 		return nil
@@ -61,5 +61,5 @@ func ProposeUpgrade(v *kit.Request) (string, error) {
 		return "/", err
 	}
 	effect := fmt.Sprint(proposal.EffectRules, ":", version)
-	return v.Propose(decide.OpenProposal{Title: v.Language.Say("Upgrade"), Effects: []string{effect}}, "/")
+	return r.Propose(decide.OpenProposal{Title: r.Language.Say("Upgrade"), Effects: []string{effect}}, "/")
 }

@@ -49,17 +49,17 @@ func showSecretBallot(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "secret-ballot", Title: "{0}", TitleArg: p.DisplayTitle, Style: "polls", Data: d}, nil
 }
 
-func castSecretBallot(v *kit.Request) (string, error) {
-	id := v.PathValue("id")
-	choices, err := ballotChoices(v)
+func castSecretBallot(r *kit.Request) (string, error) {
+	id := r.PathValue("id")
+	choices, err := ballotChoices(r)
 	if err != nil {
 		return "", err
 	}
 	var cmd command.Command = decide.CastBallot{Proposal: id, Choices: choices}
-	if grantor := v.Query("for"); grantor != "" {
+	if grantor := r.Query("for"); grantor != "" {
 		cmd = decide.VoteByProxy{Proposal: id, Grantor: grantor, Choices: choices}
 	}
-	_, err = v.Do(cmd)
+	_, err = r.Do(cmd)
 	return "/decisions/" + id + "#tally", err
 }
 

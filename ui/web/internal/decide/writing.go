@@ -71,21 +71,21 @@ func newWriting(pr *api.Presenter, r *kit.Request, draft decideapi.Draft) (writi
 }
 
 // saveText merges the text of the plain form with any concurrent edits, and shows those if there are some.
-func saveText(v *kit.Request) (string, error) {
-	id := v.PathValue("id")
-	typed := v.Typed("text")
-	base, err := kit.PostedVersion(v)
+func saveText(r *kit.Request) (string, error) {
+	id := r.PathValue("id")
+	typed := r.Typed("text")
+	base, err := kit.PostedVersion(r)
 	if err != nil {
 		return "", err
 	}
-	_, err = v.Do(decide.EditText{Draft: id, Text: typed, Base: base})
+	_, err = r.Do(decide.EditText{Draft: id, Text: typed, Base: base})
 	if err = kit.IgnoreUnchanged(err); err != nil {
 		return "", err
 	}
-	now, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: id})
+	now, err := kit.Call(r, decideapi.DraftRoute, api.IDRequest{ID: id})
 	if err == nil && now.Text != typed {
 		return kit.ShowAgain, nil
 	}
-	v.SetConfirmation(v.Say("Saved."))
+	r.SetConfirmation(r.Say("Saved."))
 	return "", err
 }

@@ -59,132 +59,132 @@ type editorUpdate struct {
 	Warning *api.Localized `json:"warning,omitempty"`
 }
 
-func localizeUpdate(v *kit.Request, u live.Update) *editorUpdate {
+func localizeUpdate(r *kit.Request, u live.Update) *editorUpdate {
 	out := &editorUpdate{Update: u}
 	if u.Status.Problem != nil {
-		out.Problem = &v.LocalizeError(u.Status.Problem).Localized
+		out.Problem = &r.LocalizeError(u.Status.Problem).Localized
 	}
 	if u.Status.Warning != nil {
-		out.Warning = &v.LocalizeError(u.Status.Warning).Localized
+		out.Warning = &r.LocalizeError(u.Status.Warning).Localized
 	}
 	return out
 }
 
 // serveEditor answers a request of the editor. A node that is stopping may or may not have done what was asked, so
 // that is an HTTP error and no refusal.
-func serveEditor(v *kit.Request) {
-	if v.Backend == nil {
-		http.NotFound(v.Writer, v.Request)
+func serveEditor(r *kit.Request) {
+	if r.Backend == nil {
+		http.NotFound(r.Writer, r.Request)
 		return
 	}
-	answer, err := runEditorAction(v)
-	if errors.Is(err, node.ErrClosed) || v.Context().Err() != nil {
-		http.Error(v.Writer, node.ErrClosed.Error(), http.StatusServiceUnavailable)
+	answer, err := runEditorAction(r)
+	if errors.Is(err, node.ErrClosed) || r.Context().Err() != nil {
+		http.Error(r.Writer, node.ErrClosed.Error(), http.StatusServiceUnavailable)
 		return
 	}
 	if err != nil {
-		answer = editorAnswer{Refusal: &v.LocalizeError(err).Localized}
+		answer = editorAnswer{Refusal: &r.LocalizeError(err).Localized}
 	}
-	v.Writer.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(v.Writer).Encode(answer) // a client that went away is not our error
+	r.Writer.Header().Set("Content-Type", "application/json")
+	_ = json.NewEncoder(r.Writer).Encode(answer) // a client that went away is not our error
 }
 
-func runEditorAction(v *kit.Request) (answer editorAnswer, err error) {
+func runEditorAction(r *kit.Request) (answer editorAnswer, err error) {
 	var q editorRequest
-	if err := json.NewDecoder(http.MaxBytesReader(v.Writer, v.Body, kit.MaxFormBytes)).Decode(&q); err != nil {
+	if err := json.NewDecoder(http.MaxBytesReader(r.Writer, r.Body, kit.MaxFormBytes)).Decode(&q); err != nil {
 		return answer, api.UnreadableRequest(err)
 	}
-	hub := v.Backend.Node.Writing
-	switch v.PathValue("action") {
+	hub := r.Backend.Node.Writing
+	switch r.PathValue("action") {
 	case "open":
-		return openEditor(v, q)
+		return openEditor(r, q)
 	case "push":
-		err = hub.Push(v.Context(), q.Writer, q.Push)
+		err = hub.Push(r.Context(), q.Writer, q.Push)
 	case "choose":
-		err = hub.Choose(v.Context(), q.Writer, q.Choice)
+		err = hub.Choose(r.Context(), q.Writer, q.Choice)
 	case "flush":
-		err = flushDraft(v, q.Doc)
+		err = flushDraft(r, q.Doc)
 	case "applied":
-		answer.Applied, err = findAppliedPush(v, q)
+		answer.Applied, err = findAppliedPush(r, q)
 	case "close":
 		hub.Close(q.Writer)
 	case "unlock":
-		_, err = kit.Call(v, computerapi.UnlockRoute, computerapi.UnlockRequest{Passphrase: q.Passphrase})
+		_, err = kit.Call(r, computerapi.UnlockRoute, computerapi.UnlockRequest{Passphrase: q.Passphrase})
 	case "unsynced":
-		v.Backend.Node.AcceptUnsynced()
+		r.Backend.Node.AcceptUnsynced()
 	default:
-		err = reason.New("request/route", v.Method, v.URL.Path)
+		err = reason.New("request/route", r.Method, r.URL.Path)
 	}
 	return answer, err
 }
 
 // findDraft returns the ID of a draft that the user's pages may show.
-func findDraft(v *kit.Request, name string) (record.ID, error) {
-	draft, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: name})
+func findDraft(r *kit.Request, name string) (record.ID, error) {
+	draft, err := kit.Call(r, decideapi.DraftRoute, api.IDRequest{ID: name})
 	return draft.ID, err
 }
 
-func openEditor(v *kit.Request, q editorRequest) (editorAnswer, error) {
-	id, err := findDraft(v, q.Doc)
+func openEditor(r *kit.Request, q editorRequest) (editorAnswer, error) {
+	id, err := findDraft(r, q.Doc)
 	if err != nil {
 		return editorAnswer{}, err
 	}
-	if !v.Server.Sample { // which has nobody to sync with
-		if err := v.Backend.Node.CheckSynced(v.Context()); err != nil {
+	if !r.Server.Sample { // which has nobody to sync with
+		if err := r.Backend.Node.CheckSynced(r.Context()); err != nil {
 			return editorAnswer{}, err
 		}
 	}
-	writer, first, err := v.Backend.Node.Writing.Open(v.Context(), id, q.Client, q.Kept)
-	return editorAnswer{Writer: writer, Update: localizeUpdate(v, first)}, err
+	writer, first, err := r.Backend.Node.Writing.Open(r.Context(), id, q.Client, q.Kept)
+	return editorAnswer{Writer: writer, Update: localizeUpdate(r, first)}, err
 }
 
-func findAppliedPush(v *kit.Request, q editorRequest) (int, error) {
-	id, err := findDraft(v, q.Doc)
+func findAppliedPush(r *kit.Request, q editorRequest) (int, error) {
+	id, err := findDraft(r, q.Doc)
 	if err != nil {
 		return 0, err
 	}
-	return v.Backend.Node.Writing.Applied(v.Context(), id, q.Client)
+	return r.Backend.Node.Writing.Applied(r.Context(), id, q.Client)
 }
 
 // flushDraft signs the typing in a draft for someone who leaves its editor. Unless a clash is left, readers then see
 // what the editor showed.
-func flushDraft(v *kit.Request, name string) error {
-	id, err := findDraft(v, name)
+func flushDraft(r *kit.Request, name string) error {
+	id, err := findDraft(r, name)
 	if err != nil {
 		return err
 	}
-	version, err := v.Backend.Node.Writing.Flush(v.Context(), id)
+	version, err := r.Backend.Node.Writing.Flush(r.Context(), id)
 	if err != nil {
 		return err
 	}
-	_, _ = v.Backend.Node.Writing.Settle(v.Context(), id, version) // the typing is saved either way
+	_, _ = r.Backend.Node.Writing.Settle(r.Context(), id, version) // the typing is saved either way
 	return nil
 }
 
 // streamUpdates sends a writer's updates, and null as a heartbeat. An update that was not delivered cannot be had
 // again, so the writer ends with its stream.
-func streamUpdates(v *kit.Request) {
-	if v.Backend == nil {
-		http.NotFound(v.Writer, v.Request)
+func streamUpdates(r *kit.Request) {
+	if r.Backend == nil {
+		http.NotFound(r.Writer, r.Request)
 		return
 	}
-	hub := v.Backend.Node.Writing
-	writer := v.Query("writer")
+	hub := r.Backend.Node.Writing
+	writer := r.Query("writer")
 	defer hub.Close(writer)
-	v.Writer.Header().Set("Content-Type", "text/event-stream")
-	out := http.NewResponseController(v.Writer)
+	r.Writer.Header().Set("Content-Type", "text/event-stream")
+	out := http.NewResponseController(r.Writer)
 	for out.Flush() == nil {
-		soon, cancel := context.WithTimeout(v.Context(), heartbeat)
+		soon, cancel := context.WithTimeout(r.Context(), heartbeat)
 		update, err := hub.Next(soon, writer)
 		idle := errors.Is(soon.Err(), context.DeadlineExceeded)
 		cancel()
 		var event *editorUpdate
 		if err == nil {
-			event = localizeUpdate(v, update)
+			event = localizeUpdate(r, update)
 		} else if !idle {
 			return
 		}
 		data, _ := json.Marshal(event) // it has only plain values
-		fmt.Fprintf(v.Writer, "data: %s\n\n", data)
+		fmt.Fprintf(r.Writer, "data: %s\n\n", data)
 	}
 }

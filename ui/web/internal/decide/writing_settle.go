@@ -13,12 +13,12 @@ import (
 
 // settleDraft settles a draft of which the user has seen a version, or none. If its readers see a conflict, it leaves
 // the refusal to the command, which quotes the wordings.
-func settleDraft(v *kit.Request, name string, seen []record.ID) error {
-	draft, err := kit.Call(v, decideapi.DraftRoute, api.IDRequest{ID: name})
+func settleDraft(r *kit.Request, name string, seen []record.ID) error {
+	draft, err := kit.Call(r, decideapi.DraftRoute, api.IDRequest{ID: name})
 	if err != nil {
 		return err
 	}
-	_, err = v.Backend.Node.Writing.Settle(v.Context(), draft.ID, seen)
+	_, err = r.Backend.Node.Writing.Settle(r.Context(), draft.ID, seen)
 	if reason.Is(err, "writing/clash") && len(draft.Apart) > 0 {
 		return nil
 	}
@@ -26,24 +26,24 @@ func settleDraft(v *kit.Request, name string, seen []record.ID) error {
 }
 
 // settleProposedDraft settles the draft that the posted form proposes, if any.
-func settleProposedDraft(v *kit.Request) error {
-	if v.Typed("draft") == "" {
+func settleProposedDraft(r *kit.Request) error {
+	if r.Typed("draft") == "" {
 		return nil
 	}
-	return settleDraft(v, v.Typed("draft"), nil)
+	return settleDraft(r, r.Typed("draft"), nil)
 }
 
 // settleMinutes settles the minutes of the meeting in the path.
-func settleMinutes(v *kit.Request, seen []record.ID) error {
+func settleMinutes(r *kit.Request, seen []record.ID) error {
 	var meeting decideapi.Meeting
 	hasDraft := false
-	err := v.ReadView(func(pr *api.Presenter) (err error) {
-		meeting, err = decideapi.MeetingOutline(pr, api.IDRequest{ID: v.PathValue("id")})
+	err := r.ReadView(func(pr *api.Presenter) (err error) {
+		meeting, err = decideapi.MeetingOutline(pr, api.IDRequest{ID: r.PathValue("id")})
 		hasDraft = pr.State.Texts.Has(meeting.Draft)
 		return err
 	})
 	if err != nil || !hasDraft || meeting.Status != "unsigned" {
 		return err
 	}
-	return settleDraft(v, meeting.Draft.String(), seen)
+	return settleDraft(r, meeting.Draft.String(), seen)
 }

@@ -109,20 +109,20 @@ func (f homeHelpers) Features(d setupPage) (rows featureRows) {
 const networkSetupPath = "/network/setup"
 
 // addFeature shows a hidden part in everyone's menus, and leads to the page of the feature that needs it.
-func addFeature(v *kit.Request) (string, error) {
-	path := v.Typed("page")
-	if !slices.ContainsFunc(features(v.Translator), func(f feature) bool { return f.path == path }) {
+func addFeature(r *kit.Request) (string, error) {
+	path := r.Typed("page")
+	if !slices.ContainsFunc(features(r.Translator), func(f feature) bool { return f.path == path }) {
 		return "", reason.New("request/field", "page")
 	}
-	part := kit.Frame{Site: v.Server.Site}.PartOf(path)
+	part := kit.Frame{Site: r.Server.Site}.PartOf(path)
 	cmd := service.ChooseParts{Show: []string{string(part)}}
-	return v.SignAndConfirm(cmd, v.Say("The menus are saved for everyone."), path)
+	return r.SignAndConfirm(cmd, r.Say("The menus are saved for everyone."), path)
 }
 
 // saveParts hides the parts that are not ticked, except the main job.
-func saveParts(v *kit.Request) (string, error) {
-	cmd := service.ChooseParts{Main: v.Typed("main"), Show: v.PostForm["show"]}
-	parts, err := kit.Call(v, allapi.PartsRoute, api.Nothing{})
+func saveParts(r *kit.Request) (string, error) {
+	cmd := service.ChooseParts{Main: r.Typed("main"), Show: r.PostForm["show"]}
+	parts, err := kit.Call(r, allapi.PartsRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}
@@ -131,5 +131,5 @@ func saveParts(v *kit.Request) (string, error) {
 			cmd.Hide = append(cmd.Hide, name)
 		}
 	}
-	return v.SignAndConfirm(cmd, v.Say("The menus are saved for everyone."), "")
+	return r.SignAndConfirm(cmd, r.Say("The menus are saved for everyone."), "")
 }

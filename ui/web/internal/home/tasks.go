@@ -62,8 +62,8 @@ func (f homeHelpers) TaskCard(task allapi.Task) kit.TaskCard {
 	return c
 }
 
-func dismissTask(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, allapi.DismissTaskRoute, allapi.DismissRequest{Key: v.Typed("key")})
+func dismissTask(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, allapi.DismissTaskRoute, allapi.DismissRequest{Key: r.Typed("key")})
 	return "", err
 }
 

@@ -8,14 +8,14 @@ import (
 )
 
 // survivePanic shows an error page if the handler that deferred it panics outside the node's event loop.
-func (v *Request) survivePanic() {
+func (r *Request) survivePanic() {
 	value := recover()
 	if value == nil {
 		return
 	}
-	if value == http.ErrAbortHandler || v.Backend == nil || v.Writer.Header().Get("Content-Type") != "" {
+	if value == http.ErrAbortHandler || r.Backend == nil || r.Writer.Header().Get("Content-Type") != "" {
 		panic(value) // too late for a page, or no node to report to: the server logs it and closes the connection
 	}
-	v.Backend.Node.LogPanic(value)
-	v.ShowError(allapi.Status{}, v.LocalizeError(reason.New("bug/request")))
+	r.Backend.Node.LogPanic(value)
+	r.ShowError(allapi.Status{}, r.LocalizeError(reason.New("bug/request")))
 }

@@ -21,15 +21,15 @@ const NoID = ""
 // named idField is the {id} of the path instead. An empty number is 0, and fields of other types stay zero.
 //
 // Use it only if the form has exactly those fields. Otherwise a request could set one that the page never offered.
-func DecodeForm[W command.Command](v *Request, idField string) (cmd W, err error) {
+func DecodeForm[W command.Command](r *Request, idField string) (cmd W, err error) {
 	for field, value := range reflect.ValueOf(&cmd).Elem().Fields() {
 		switch name, _, _ := strings.Cut(field.Tag.Get("json"), ","); {
 		case value.Kind() == reflect.String && name == idField:
-			value.SetString(v.PathValue("id"))
+			value.SetString(r.PathValue("id"))
 		case value.Kind() == reflect.String:
-			value.SetString(v.Typed(name))
+			value.SetString(r.Typed(name))
 		case value.Kind() == reflect.Int, value.Kind() == reflect.Uint32:
-			n, err := v.OptionalNumber(name)
+			n, err := r.OptionalNumber(name)
 			if err != nil {
 				return cmd, err
 			}
@@ -41,57 +41,57 @@ func DecodeForm[W command.Command](v *Request, idField string) (cmd W, err error
 
 // SignForm returns the action of a form that [DecodeForm] can read. It stays on the same page.
 func SignForm[W command.Command](idField string) func(*Request) (string, error) {
-	return func(v *Request) (string, error) {
-		cmd, err := DecodeForm[W](v, idField)
+	return func(r *Request) (string, error) {
+		cmd, err := DecodeForm[W](r, idField)
 		if err != nil {
 			return "", err
 		}
-		return v.Sign(cmd)
+		return r.Sign(cmd)
 	}
 }
 
 // Sign executes a command, and stays on the same page.
-func (v *Request) Sign(cmd command.Command) (string, error) {
-	_, err := v.Do(cmd)
+func (r *Request) Sign(cmd command.Command) (string, error) {
+	_, err := r.Do(cmd)
 	return "", err
 }
 
 // SignAndConfirm executes a command, and on success shows a confirmation on the page at next.
-func (v *Request) SignAndConfirm(cmd command.Command, done template.HTML, next string) (string, error) {
-	_, err := v.Do(cmd)
+func (r *Request) SignAndConfirm(cmd command.Command, done template.HTML, next string) (string, error) {
+	_, err := r.Do(cmd)
 	if err == nil {
-		v.SetConfirmation(done)
+		r.SetConfirmation(done)
 	}
 	return next, err
 }
 
 // Call calls an endpoint of the node's API.
-func Call[Q, A any](v *Request, r api.Route[Q, A], q Q) (A, error) {
-	return api.Call(v.Context(), v.Backend.Client, r, q)
+func Call[Q, A any](r *Request, route api.Route[Q, A], q Q) (A, error) {
+	return api.Call(r.Context(), r.Backend.Client, route, q)
 }
 
 // CallAndConfirm is like [Request.SignAndConfirm] for an endpoint that signs nothing.
-func CallAndConfirm[Q, A any](v *Request, r api.Route[Q, A], q Q, done template.HTML, next string) (string, error) {
-	_, err := Call(v, r, q)
+func CallAndConfirm[Q, A any](r *Request, route api.Route[Q, A], q Q, done template.HTML, next string) (string, error) {
+	_, err := Call(r, route, q)
 	if err == nil {
-		v.SetConfirmation(done)
+		r.SetConfirmation(done)
 	}
 	return next, err
 }
 
 // SignAndOpen executes a command, and leads to what it made: the address is prefix followed by the record's ID.
-func (v *Request) SignAndOpen(prefix string, cmd command.Command) (string, error) {
-	made, err := v.Do(cmd)
+func (r *Request) SignAndOpen(prefix string, cmd command.Command) (string, error) {
+	made, err := r.Do(cmd)
 	return prefix + made.ID.String(), err
 }
 
 // Review shows the review of a command, or its form with an error if the command would be refused. It signs nothing.
 // err is the error from reading the form, if any.
-func (v *Request) Review(cmd command.Command, err error) (string, error) {
+func (r *Request) Review(cmd command.Command, err error) (string, error) {
 	if err == nil {
-		err = v.Backend.Client.Try(v.Context(), cmd)
+		err = r.Backend.Client.Try(r.Context(), cmd)
 	}
-	v.Reviewing = err == nil
+	r.Reviewing = err == nil
 	return ShowAgain, err
 }
 
@@ -99,10 +99,10 @@ func (v *Request) Review(cmd command.Command, err error) (string, error) {
 func Redisplay(*Request) (string, error) { return ShowAgain, nil }
 
 // OptionalNumber returns the whole number in a posted field, or 0 if the field is empty.
-func (v *Request) OptionalNumber(name string) (int, error) {
-	n, ok := parse.Int[int32](cmp.Or(v.Typed(name), "0"))
+func (r *Request) OptionalNumber(name string) (int, error) {
+	n, ok := parse.Int[int32](cmp.Or(r.Typed(name), "0"))
 	if !ok || n < 0 {
-		return 0, reason.New("request/number", name, v.Typed(name))
+		return 0, reason.New("request/number", name, r.Typed(name))
 	}
 	return int(n), nil
 }
@@ -111,8 +111,8 @@ func (v *Request) OptionalNumber(name string) (int, error) {
 type Field struct{ Name, Value string }
 
 // PostedVersion returns the version that the submitted form edits.
-func PostedVersion(v *Request) (base []record.ID, err error) {
-	for _, named := range strings.Fields(v.PostFormValue("base")) {
+func PostedVersion(r *Request) (base []record.ID, err error) {
+	for _, named := range strings.Fields(r.PostFormValue("base")) {
 		edit, err := record.ParseID(named)
 		if err != nil {
 			return nil, reason.New("request/field", "base")
@@ -151,8 +151,8 @@ func (f Frame) WasIn(do, field, before string) string {
 func (f Frame) Reviews() bool { return f.Form.Get("do") == "look" }
 
 // FilledFields returns the posted fields whose names have a prefix and that are not empty, without that prefix.
-func (v *Request) FilledFields(prefix string) (all []Field) {
-	for _, f := range v.PostedFields() {
+func (r *Request) FilledFields(prefix string) (all []Field) {
+	for _, f := range r.PostedFields() {
 		if name, ok := strings.CutPrefix(f.Name, prefix); ok && strings.TrimSpace(f.Value) != "" {
 			all = append(all, Field{name, strings.TrimSpace(f.Value)})
 		}
@@ -161,8 +161,8 @@ func (v *Request) FilledFields(prefix string) (all []Field) {
 }
 
 // TypedLines returns the lines of a posted field that are not blank, without surrounding space.
-func (v *Request) TypedLines(field string) (lines []string) {
-	for line := range strings.Lines(v.Typed(field)) {
+func (r *Request) TypedLines(field string) (lines []string) {
+	for line := range strings.Lines(r.Typed(field)) {
 		if line = strings.TrimSpace(line); line != "" {
 			lines = append(lines, line)
 		}
@@ -171,6 +171,6 @@ func (v *Request) TypedLines(field string) (lines []string) {
 }
 
 // InputFields is like [Request.PostedFields] without the action and the token, for a review that has its own.
-func (v *Request) InputFields() []Field {
-	return slices.DeleteFunc(v.PostedFields(), func(f Field) bool { return f.Name == "do" || f.Name == TokenField })
+func (r *Request) InputFields() []Field {
+	return slices.DeleteFunc(r.PostedFields(), func(f Field) bool { return f.Name == "do" || f.Name == TokenField })
 }

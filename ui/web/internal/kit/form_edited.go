@@ -12,36 +12,36 @@ const originalPrefix = "was-"
 
 // Edited returns a posted field if it differs from the value that its form started with. A form that was open for long
 // thus keeps what someone changed meanwhile. See [FormInput.Editing].
-func (v *Request) Edited(field string) *string {
+func (r *Request) Edited(field string) *string {
 	original := originalPrefix + field
-	if !v.PostForm.Has(field) || (v.PostForm.Has(original) && v.Typed(field) == v.Typed(original)) {
+	if !r.PostForm.Has(field) || (r.PostForm.Has(original) && r.Typed(field) == r.Typed(original)) {
 		return nil
 	}
-	return new(v.Typed(field))
+	return new(r.Typed(field))
 }
 
 // EditedText is like [Request.Edited], and returns "" for a field that was not edited.
-func (v *Request) EditedText(field string) string { return *cmp.Or(v.Edited(field), new("")) }
+func (r *Request) EditedText(field string) string { return *cmp.Or(r.Edited(field), new("")) }
 
 // EditedOptions is like [Request.Edited] for checkboxes that share a name. It returns those that are checked.
-func (v *Request) EditedOptions(field string) *[]string {
-	original, known := v.PostForm[originalPrefix+field]
+func (r *Request) EditedOptions(field string) *[]string {
+	original, known := r.PostForm[originalPrefix+field]
 	original = slices.DeleteFunc(slices.Clone(original), func(option string) bool { return option == "" })
-	if known && slices.Equal(v.PostForm[field], original) {
+	if known && slices.Equal(r.PostForm[field], original) {
 		return nil
 	}
-	return new(append([]string{}, v.PostForm[field]...))
+	return new(append([]string{}, r.PostForm[field]...))
 }
 
 // EditedCheckbox is like [Request.EditedOptions] for one checkbox.
-func (v *Request) EditedCheckbox(field string) *bool {
-	if v.EditedOptions(field) == nil {
+func (r *Request) EditedCheckbox(field string) *bool {
+	if r.EditedOptions(field) == nil {
 		return nil
 	}
-	return new(v.Typed(field) != "")
+	return new(r.Typed(field) != "")
 }
 
 // MarkEdited makes all fields count as edited, for a form that starts with suggestions instead of saved values.
-func (v *Request) MarkEdited() {
-	maps.DeleteFunc(v.PostForm, func(name string, _ []string) bool { return strings.HasPrefix(name, originalPrefix) })
+func (r *Request) MarkEdited() {
+	maps.DeleteFunc(r.PostForm, func(name string, _ []string) bool { return strings.HasPrefix(name, originalPrefix) })
 }

@@ -114,52 +114,52 @@ func (s *sentForms) find(matches func(sentForm) bool) (sentForm, bool) {
 }
 
 // digest hashes the address and the fields of the posted form, except those that identify the form itself.
-func (v *Request) digest(p Route) formDigest {
-	content := maps.Clone(v.PostForm)
+func (r *Request) digest(p Route) formDigest {
+	content := maps.Clone(r.PostForm)
 	delete(content, TokenField)
 	delete(content, ReviewedField)
 	delete(content, shownField)
-	if public, ok := v.Server.Site.merged.SecretForms[p.Path]; ok { // the other fields could be guessed from the hash
+	if public, ok := r.Server.Site.merged.SecretForms[p.Path]; ok { // the other fields could be guessed from the hash
 		maps.DeleteFunc(content, func(name string, _ []string) bool { return name != public })
 	}
-	return sha256.Sum256([]byte(v.URL.RequestURI() + " " + content.Encode()))
+	return sha256.Sum256([]byte(r.URL.RequestURI() + " " + content.Encode()))
 }
 
 // runOnce runs an action unless the posted form was already sent, and returns the page to go to. Forms without a
 // token always run.
-func (v *Request) runOnce(p Route, action func(*Request) (string, error)) (next string, err error) {
-	token, digest := v.PostFormValue(TokenField), v.digest(p)
+func (r *Request) runOnce(p Route, action func(*Request) (string, error)) (next string, err error) {
+	token, digest := r.PostFormValue(TokenField), r.digest(p)
 	if token == "" {
-		return action(v)
+		return action(r)
 	}
-	unlock, err := v.Server.sent.lock(v.Context(), digest)
+	unlock, err := r.Server.sent.lock(r.Context(), digest)
 	if err != nil {
 		return "", err
 	}
 	defer unlock()
-	reviewed := v.lastReviewed()
-	earlier, repeated := v.Server.sent.find(func(f sentForm) bool {
-		unnoticed := f.at.UnixNano() >= reviewed && v.Server.Now().Sub(f.at) < duplicateWindow
+	reviewed := r.lastReviewed()
+	earlier, repeated := r.Server.sent.find(func(f sentForm) bool {
+		unnoticed := f.at.UnixNano() >= reviewed && r.Server.Now().Sub(f.at) < duplicateWindow
 		return f.token == token || (f.digest == digest && unnoticed)
 	})
 	if repeated {
-		return v.stopRepeat(earlier, earlier.token == token && earlier.digest == digest), nil
+		return r.stopRepeat(earlier, earlier.token == token && earlier.digest == digest), nil
 	}
-	next, err = action(v)
-	if v.Signed {
-		result := v.URL.Path
+	next, err = action(r)
+	if r.Signed {
+		result := r.URL.Path
 		if err == nil && next != ShowAgain && next != ResponseWritten {
-			result = v.resolve(next)
+			result = r.resolve(next)
 		}
-		v.Server.sent.add(sentForm{token, digest, v.URL.Path, v.Server.Now(), result})
+		r.Server.sent.add(sentForm{token, digest, r.URL.Path, r.Server.Now(), result})
 	}
-	v.continued = err == nil && !v.usedToken
+	r.continued = err == nil && !r.usedToken
 	return next, err
 }
 
 // lastReviewed returns when the posted form was last reviewed, in Unix nanoseconds, or 0 if it was not.
-func (v *Request) lastReviewed() (latest int64) {
-	for _, value := range v.PostForm[ReviewedField] {
+func (r *Request) lastReviewed() (latest int64) {
+	for _, value := range r.PostForm[ReviewedField] {
 		at, _ := strconv.ParseInt(value, 10, 64) // anything else counts as no review
 		latest = max(latest, at)
 	}
@@ -175,14 +175,14 @@ type sentPage struct {
 
 // stopRepeat answers a form that was already sent, and returns the page to go to. An exact repeat, such as a double
 // click, leads to the result. Any other may be intended, so the user is asked.
-func (v *Request) stopRepeat(earlier sentForm, exact bool) (next string) {
+func (r *Request) stopRepeat(earlier sentForm, exact bool) (next string) {
 	if exact {
-		v.SetConfirmation(v.Say("This form was already sent. It was not sent again."))
+		r.SetConfirmation(r.Say("This form was already sent. It was not sent again."))
 		return earlier.result
 	}
-	fields := slices.DeleteFunc(v.PostedFields(), func(f Field) bool { return f.Name == TokenField })
-	v.Reviewing, v.usedToken = true, true
-	v.Show(Route{Path: v.URL.Path, Show: func(*api.Presenter, *Request) (Page, error) {
+	fields := slices.DeleteFunc(r.PostedFields(), func(f Field) bool { return f.Name == TokenField })
+	r.Reviewing, r.usedToken = true, true
+	r.Show(Route{Path: r.URL.Path, Show: func(*api.Presenter, *Request) (Page, error) {
 		return Page{Template: "sent", Title: "Already sent", Data: sentPage{earlier.at, earlier.result, fields}}, nil
 	}})
 	return ResponseWritten
@@ -197,14 +197,14 @@ type formToken struct {
 }
 
 // formToken returns the token for the forms of the page that answers this request.
-func (v *Request) formToken() (t formToken) {
-	t.account = v.account
-	spent := v.Signed || (v.usedToken && (v.Err == nil || v.Err.Code == "once/said-before"))
-	if posted := v.PostForm.Get(TokenField); !spent && len(posted) <= api.MaxOnceLen {
+func (r *Request) formToken() (t formToken) {
+	t.account = r.account
+	spent := r.Signed || (r.usedToken && (r.Err == nil || r.Err.Code == "once/said-before"))
+	if posted := r.PostForm.Get(TokenField); !spent && len(posted) <= api.MaxOnceLen {
 		t.inherited = posted
 	}
-	if v.Reviewing || v.continued {
-		t.reviewed = v.Server.Now()
+	if r.Reviewing || r.continued {
+		t.reviewed = r.Server.Now()
 	}
 	return t
 }

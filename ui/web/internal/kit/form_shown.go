@@ -20,8 +20,8 @@ func Shown(pr *api.Presenter, id record.ID) string {
 }
 
 // CheckShown returns the IDs in results of [Shown], or an error if any of those things has changed. A plain ID passes.
-func (v *Request) CheckShown(values []string) (ids []string, err error) {
-	err = v.ReadView(func(pr *api.Presenter) error {
+func (r *Request) CheckShown(values []string) (ids []string, err error) {
+	err = r.ReadView(func(pr *api.Presenter) error {
 		for _, value := range values {
 			typed, _, checked := strings.Cut(value, ":")
 			if id, _ := record.ParseID(typed); checked && Shown(pr, id) != value {
@@ -36,11 +36,11 @@ func (v *Request) CheckShown(values []string) (ids []string, err error) {
 
 // whileShown returns an action that runs only while [Page.Shown] of the posting page still holds.
 func whileShown(action func(*Request) (string, error)) func(*Request) (string, error) {
-	return func(v *Request) (string, error) {
-		if _, err := v.CheckShown(v.PostForm[shownField]); err != nil {
-			clear(v.PostForm) // what was ticked may now mean something else
+	return func(r *Request) (string, error) {
+		if _, err := r.CheckShown(r.PostForm[shownField]); err != nil {
+			clear(r.PostForm) // what was ticked may now mean something else
 			return "", err
 		}
-		return action(v)
+		return action(r)
 	}
 }

@@ -148,7 +148,7 @@ func ToFloat(amount string) float64 {
 }
 
 // Today returns the day on this computer as YYYY-MM-DD. It is the latest day that commands accept.
-func (v *Request) Today() string { return v.Now.Local().Format(time.DateOnly) }
+func (r *Request) Today() string { return r.Now.Local().Format(time.DateOnly) }
 
 // WritesDecimalComma reports whether the language writes a half as 0,5.
 func (v Translator) WritesDecimalComma() bool { return strings.Contains(v.Language.Number("0.5"), ",") }

@@ -219,7 +219,7 @@ func (s *Server) refuseForeignForm(w http.ResponseWriter, r *http.Request) {
 }
 
 // NotFound answers a request for an unknown path.
-func (s *Server) NotFound(w http.ResponseWriter, r *http.Request) {
-	v := s.NewRequest(w, r)
-	v.ShowError(allapi.Status{}, v.LocalizeError(reason.New("request/route", r.Method, r.URL.Path)))
+func (s *Server) NotFound(w http.ResponseWriter, req *http.Request) {
+	r := s.NewRequest(w, req)
+	r.ShowError(allapi.Status{}, r.LocalizeError(reason.New("request/route", req.Method, req.URL.Path)))
 }

@@ -58,17 +58,17 @@ func (s *Site) checkOpen(pr *api.Presenter, p Route) error {
 }
 
 // pageView returns the view from which pages are built.
-func (visit *Request) pageView(v *view.View) *api.Presenter {
-	v.Sample = visit.Server.Sample
-	return api.NewPresenter(v.ForPages(), visit.Speaker())
+func (r *Request) pageView(v *view.View) *api.Presenter {
+	v.Sample = r.Server.Sample
+	return api.NewPresenter(v.ForPages(), r.Speaker())
 }
 
 // checkOpenForm is [Site.checkOpen] for a posted form, since some of them download the books.
-func (v *Request) checkOpenForm(p Route) error {
-	if v.Backend == nil || !v.Server.Site.closed[p.Path] {
+func (r *Request) checkOpenForm(p Route) error {
+	if r.Backend == nil || !r.Server.Site.closed[p.Path] {
 		return nil
 	}
-	return v.ReadView(func(pr *api.Presenter) error { return v.Server.Site.checkOpen(pr, p) })
+	return r.ReadView(func(pr *api.Presenter) error { return r.Server.Site.checkOpen(pr, p) })
 }
 
 // CheckShowsEveryone fails if the bylaw privacy limits a view. It guards the downloads that list everyone's money.
@@ -104,7 +104,7 @@ func (f Frame) openLinks(all []MenuLink) []MenuLink {
 }
 
 // MayOpenItem reports whether the user may open the pages of a kind of [api.Item].
-func (v *Request) MayOpenItem(kind string) bool {
-	site := v.Server.Site
-	return !site.isClosed(site.merged.Items[kind].Path+"{id}", v.limits)
+func (r *Request) MayOpenItem(kind string) bool {
+	site := r.Server.Site
+	return !site.isClosed(site.merged.Items[kind].Path+"{id}", r.limits)
 }

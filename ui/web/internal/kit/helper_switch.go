@@ -44,34 +44,34 @@ func (s accountSwitch) field() template.HTML {
 func (s *Server) actingCookie() string { return s.CookieName() + "-acting" }
 
 // switchAccount handles a request to switch, and reports whether it was one.
-func (v *Request) switchAccount(p Route) bool {
-	q := v.URL.Query()
-	if v.Method != http.MethodGet || !q.Has(ActingField) || !slices.Contains(v.Server.Site.merged.ForHelpers, p.Path) {
+func (r *Request) switchAccount(p Route) bool {
+	q := r.URL.Query()
+	if r.Method != http.MethodGet || !q.Has(ActingField) || !slices.Contains(r.Server.Site.merged.ForHelpers, p.Path) {
 		return false
 	}
-	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.actingCookie(), q.Get(ActingField)))
+	http.SetCookie(r.Writer, r.Server.NewCookie(r.Server.actingCookie(), q.Get(ActingField)))
 	q.Del(ActingField)
-	to := *v.URL
+	to := *r.URL
 	to.RawQuery = q.Encode()
-	v.Redirect(to.RequestURI())
+	r.Redirect(to.RequestURI())
 	return true
 }
 
 // bindFormAccount makes the commands of a posted form act on the account that it names, unless the form is for one of
 // the user's own duties.
-func (v *Request) bindFormAccount(p Route) {
-	if only, partly := v.Server.Site.merged.PartlyForHelpers[p.Path]; !partly ||
-		slices.Contains(only, v.PostFormValue("do")) {
-		v.Request = v.WithContext(api.OnBehalfOf(v.Context(), v.PostFormValue(ActingField)))
+func (r *Request) bindFormAccount(p Route) {
+	if only, partly := r.Server.Site.merged.PartlyForHelpers[p.Path]; !partly ||
+		slices.Contains(only, r.PostFormValue("do")) {
+		r.Request = r.WithContext(api.OnBehalfOf(r.Context(), r.PostFormValue(ActingField)))
 	}
 }
 
 // chosenAccount returns the owner of the account to show. Until they choose, a partner uses that of their household.
-func (v *Request) chosenAccount(own *api.Presenter) string {
-	if v.PostForm.Has(TokenField) {
-		return v.PostFormValue(ActingField)
+func (r *Request) chosenAccount(own *api.Presenter) string {
+	if r.PostForm.Has(TokenField) {
+		return r.PostFormValue(ActingField)
 	}
-	if c, err := v.Cookie(v.Server.actingCookie()); err == nil {
+	if c, err := r.Cookie(r.Server.actingCookie()); err == nil {
 		if _, ended := own.OnBehalfOf(c.Value); ended == nil {
 			return c.Value
 		}
@@ -83,31 +83,31 @@ func (v *Request) chosenAccount(own *api.Presenter) string {
 }
 
 // useAccount returns the view and the status with which to build a page, and prepares the switch.
-func (v *Request) useAccount(p Route, own *api.Presenter, status allapi.Status) (*api.Presenter, allapi.Status) {
-	if !status.Joined || status.Me == nil || !slices.Contains(v.Server.Site.merged.ForHelpers, p.Path) {
+func (r *Request) useAccount(p Route, own *api.Presenter, status allapi.Status) (*api.Presenter, allapi.Status) {
+	if !status.Joined || status.Me == nil || !slices.Contains(r.Server.Site.merged.ForHelpers, p.Path) {
 		return own, status
 	}
 	owners := own.State.People.HelpedBy(own.Me)
-	v.account = accountSwitch{User: *status.Me, Many: len(owners) > MaxSwitchAccounts}
-	if !v.account.Many {
-		v.account.Accounts = SortedByName(peopleapi.People(own, owners))
+	r.account = accountSwitch{User: *status.Me, Many: len(owners) > MaxSwitchAccounts}
+	if !r.account.Many {
+		r.account.Accounts = SortedByName(peopleapi.People(own, owners))
 	}
-	pr, ended := own.OnBehalfOfOwner(v.chosenAccount(own))
+	pr, ended := own.OnBehalfOfOwner(r.chosenAccount(own))
 	if ended != nil || pr.Me.ID == own.Me.ID {
 		return own, status
 	}
 	a, _ := own.State.People.AuthorizationOf(own.Me, pr.Me.ID)
-	v.account.InUse, status = new(peopleapi.PresentAuthorization(own, pr.Me.ID, a)), allapi.WithAccount(pr, status)
-	if _, partly := v.Server.Site.merged.PartlyForHelpers[p.Path]; !partly {
-		status.Me, status.Standing, status.Offices = &v.account.InUse.Owner, pr.Me.Status.String(), nil
+	r.account.InUse, status = new(peopleapi.PresentAuthorization(own, pr.Me.ID, a)), allapi.WithAccount(pr, status)
+	if _, partly := r.Server.Site.merged.PartlyForHelpers[p.Path]; !partly {
+		status.Me, status.Standing, status.Offices = &r.account.InUse.Owner, pr.Me.Status.String(), nil
 	}
 	return pr, status
 }
 
 // OfferAccounts limits the switch to the accounts that a page concerns. It is hidden if the user helps none of them.
-func (v *Request) OfferAccounts(concerns func(owner record.ID) bool) {
-	if v.account.InUse == nil {
-		v.account.Accounts = slices.DeleteFunc(v.account.Accounts, func(who api.Who) bool { return !concerns(who.ID) })
+func (r *Request) OfferAccounts(concerns func(owner record.ID) bool) {
+	if r.account.InUse == nil {
+		r.account.Accounts = slices.DeleteFunc(r.account.Accounts, func(who api.Who) bool { return !concerns(who.ID) })
 	}
 }
 

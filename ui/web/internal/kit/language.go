@@ -33,11 +33,11 @@ func (s *Server) chooseLanguage(w http.ResponseWriter, r *http.Request) {
 }
 
 // WithLanguage adds the chosen language, if any, to the address of another server's [Server.Ticket].
-func (v *Request) WithLanguage(address string) string {
-	if _, err := v.Cookie(v.Server.languageCookie()); err != nil {
+func (r *Request) WithLanguage(address string) string {
+	if _, err := r.Cookie(r.Server.languageCookie()); err != nil {
 		return address
 	}
-	return address + "&language=" + v.Language.Tag
+	return address + "&language=" + r.Language.Tag
 }
 
 // adoptLanguage stores the language that [Request.WithLanguage] added to a ticket.

@@ -20,52 +20,52 @@ import (
 
 // DoOrKeep is like [Request.Do] for the basket or the vote on a page with an {id}, and reports whether the command went
 // to the outbox instead. Its action must be in [Subject.SkipsStartCheck].
-func (v *Request) DoOrKeep(cmd command.Command) (kept bool, err error) {
-	if !v.Server.OnPhone() {
-		_, err = v.Do(cmd)
+func (r *Request) DoOrKeep(cmd command.Command) (kept bool, err error) {
+	if !r.Server.OnPhone() {
+		_, err = r.Do(cmd)
 		return false, err
 	}
-	if err := v.checkSynced(); err != nil {
+	if err := r.checkSynced(); err != nil {
 		return false, err
 	}
-	form := maps.Clone(v.PostForm)
+	form := maps.Clone(r.PostForm)
 	delete(form, TokenField)
 	delete(form, shownField)
-	ctx := context.WithoutCancel(v.Context())
-	kept, err = v.Backend.Node.Outbox.Keep(ctx, node.Behalf(ctx), cmd, form.Encode())
+	ctx := context.WithoutCancel(r.Context())
+	kept, err = r.Backend.Node.Outbox.Keep(ctx, node.Behalf(ctx), cmd, form.Encode())
 	if err != nil {
-		return false, v.ReadView(func(*api.Presenter) error { return err }) // adds the co-op's names and units
+		return false, r.ReadView(func(*api.Presenter) error { return err }) // adds the co-op's names and units
 	}
 	if kept {
-		v.Signed = true // it will be, so the same form must not be sent again
+		r.Signed = true // it will be, so the same form must not be sent again
 		return true, nil
 	}
-	v.Backend.awaitStartCheck(ctx) // for a vote that the outbox does not take
-	if _, err := v.CheckShown(v.PostForm[shownField]); err != nil {
-		clear(v.PostForm)
+	r.Backend.awaitStartCheck(ctx) // for a vote that the outbox does not take
+	if _, err := r.CheckShown(r.PostForm[shownField]); err != nil {
+		clear(r.PostForm)
 		return false, err
 	}
-	if _, err := v.Do(cmd); err != nil {
+	if _, err := r.Do(cmd); err != nil {
 		return false, err
 	}
-	return false, v.DiscardRefused()
+	return false, r.DiscardRefused()
 }
 
 // DiscardRefused removes the basket or the vote of the posting page from the outbox, if the node has refused it.
-func (v *Request) DiscardRefused() error {
-	id, err := record.ParseID(v.PathValue("id"))
-	if err != nil || !v.Server.OnPhone() { // the links to an entry have its whole ID
+func (r *Request) DiscardRefused() error {
+	id, err := record.ParseID(r.PathValue("id"))
+	if err != nil || !r.Server.OnPhone() { // the links to an entry have its whole ID
 		return nil
 	}
-	return v.Backend.Node.Outbox.Discard(context.WithoutCancel(v.Context()), node.Behalf(v.Context()), id)
+	return r.Backend.Node.Outbox.Discard(context.WithoutCancel(r.Context()), node.Behalf(r.Context()), id)
 }
 
 // DiscardUnsent is the action "discard" of a page whose form can go to the outbox.
-func DiscardUnsent(v *Request) (string, error) {
-	if v.Typed("back") == "/" {
-		return "/", v.DiscardRefused()
+func DiscardUnsent(r *Request) (string, error) {
+	if r.Typed("back") == "/" {
+		return "/", r.DiscardRefused()
 	}
-	return "", v.DiscardRefused()
+	return "", r.DiscardRefused()
 }
 
 // outboxItem is an entry of the outbox, as a page shows it.
@@ -81,23 +81,23 @@ type outboxItem struct {
 }
 
 // ReadOutbox finds what the page must say about the outbox.
-func (v *Request) ReadOutbox(pr *api.Presenter) {
-	if !v.Server.OnPhone() || pr.State == nil {
+func (r *Request) ReadOutbox(pr *api.Presenter) {
+	if !r.Server.OnPhone() || pr.State == nil {
 		return
 	}
-	for _, e := range v.Backend.Node.Outbox.Entries() {
-		item := v.describeEntry(pr, e)
-		v.outbox = append(v.outbox, item)
+	for _, e := range r.Backend.Node.Outbox.Entries() {
+		item := r.describeEntry(pr, e)
+		r.outbox = append(r.outbox, item)
 		if !e.Waits() {
-			v.Server.sent.forget(item.Path) // so sending it again is no repeat
+			r.Server.sent.forget(item.Path) // so sending it again is no repeat
 		}
-		if item.IsHere && e.Vote != nil && v.Method == http.MethodGet {
-			v.PostForm = item.ballot()
+		if item.IsHere && e.Vote != nil && r.Method == http.MethodGet {
+			r.PostForm = item.ballot()
 		}
 	}
 }
 
-func (v *Request) describeEntry(pr *api.Presenter, e node.OutboxEntry) outboxItem {
+func (r *Request) describeEntry(pr *api.Presenter, e node.OutboxEntry) outboxItem {
 	item := outboxItem{
 		OutboxEntry: e, CanSend: !e.TooLate(pr.View), Whose: peopleapi.People(pr, []record.ID{e.Account})[0],
 	}
@@ -110,13 +110,13 @@ func (v *Request) describeEntry(pr *api.Presenter, e node.OutboxEntry) outboxIte
 		p, _ := pr.State.Proposals.Proposals.Get(e.About)
 		item.Title = pr.DisplayTitle(p)
 	}
-	item.Path = v.Server.Site.merged.Items[kind].Path + e.About.String()
+	item.Path = r.Server.Site.merged.Items[kind].Path + e.About.String()
 	item.Link = item.Path
 	isShownAccount := e.Account == pr.Me.ID
 	if e.Basket != nil && !isShownAccount {
 		item.Link += "?" + ActingField + "=" + e.Account.String()
 	}
-	item.IsHere = isShownAccount && v.PathValue("id") != "" && strings.HasPrefix(item.Path, v.URL.Path)
+	item.IsHere = isShownAccount && r.PathValue("id") != "" && strings.HasPrefix(item.Path, r.URL.Path)
 	if !e.Waits() {
 		item.Why = pr.Error(e.Refusal)
 	}

@@ -52,11 +52,11 @@ const maxStartCheckWait = 20 * time.Second
 
 // afterStartCheck delays an action until the [StartCheck] is over, so that the user need not send the form again.
 func afterStartCheck(action func(*Request) (string, error)) func(*Request) (string, error) {
-	return func(v *Request) (string, error) {
-		if v.Backend != nil {
-			v.Backend.awaitStartCheck(v.Context())
+	return func(r *Request) (string, error) {
+		if r.Backend != nil {
+			r.Backend.awaitStartCheck(r.Context())
 		}
-		return action(v)
+		return action(r)
 	}
 }
 

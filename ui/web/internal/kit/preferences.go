@@ -17,8 +17,8 @@ var Themes = []string{"light", "dark"}
 func (s *Server) ThemeCookie() string { return s.CookieName() + "-theme" }
 
 // theme returns the chosen theme, or "" to follow the system.
-func (v *Request) theme() string {
-	if c, err := v.Cookie(v.Server.ThemeCookie()); err == nil && slices.Contains(Themes, c.Value) {
+func (r *Request) theme() string {
+	if c, err := r.Cookie(r.Server.ThemeCookie()); err == nil && slices.Contains(Themes, c.Value) {
 		return c.Value
 	}
 	return ""
@@ -29,8 +29,8 @@ func (v *Request) theme() string {
 func (s *Server) problemsCookie() string { return s.CookieName() + "-trouble" }
 
 // SeenProblems returns the number of serious problems that this browser has shown.
-func (v *Request) SeenProblems() int {
-	c, err := v.Cookie(v.Server.problemsCookie())
+func (r *Request) SeenProblems() int {
+	c, err := r.Cookie(r.Server.problemsCookie())
 	if err != nil {
 		return 0
 	}
@@ -39,6 +39,6 @@ func (v *Request) SeenProblems() int {
 }
 
 // SetSeenProblems records that this browser has shown n serious problems.
-func (v *Request) SetSeenProblems(n int) {
-	http.SetCookie(v.Writer, v.Server.NewCookie(v.Server.problemsCookie(), strconv.Itoa(n)))
+func (r *Request) SetSeenProblems(n int) {
+	http.SetCookie(r.Writer, r.Server.NewCookie(r.Server.problemsCookie(), strconv.Itoa(n)))
 }

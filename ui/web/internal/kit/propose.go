@@ -28,16 +28,16 @@ func (f Frame) DecidesAlone() bool { return f.alone }
 
 // Propose opens a proposal, and leads to its page. If the form promised to decide at once and the user still can, it
 // also casts their yes. A proposal that has then passed leads to the page at result instead, unless that is empty.
-func (v *Request) Propose(cmd command.Command, result string) (string, error) {
-	made, err := v.Do(cmd)
+func (r *Request) Propose(cmd command.Command, result string) (string, error) {
+	made, err := r.Do(cmd)
 	id := made.ID.String()
 	page := "/decisions/" + id
-	if err != nil || v.Typed(AloneField) == "" {
+	if err != nil || r.Typed(AloneField) == "" {
 		return page, err
 	}
 	// The proposal is open whatever fails from here on, and its page says what it still needs.
 	var alone bool
-	_ = v.ReadView(func(pr *api.Presenter) error {
+	_ = r.ReadView(func(pr *api.Presenter) error {
 		opened, _ := pr.State.Proposals.Proposals.Get(made.ID)
 		alone = slices.Equal(opened.Voters, []record.ID{pr.Me.ID})
 		return nil
@@ -45,14 +45,14 @@ func (v *Request) Propose(cmd command.Command, result string) (string, error) {
 	if !alone {
 		return page, nil
 	}
-	if _, err := v.Do(decide.Vote{Proposal: id, Option: string(proposal.Yes)}); err != nil {
+	if _, err := r.Do(decide.Vote{Proposal: id, Option: string(proposal.Yes)}); err != nil {
 		return page, nil
 	}
-	p, err := Call(v, decideapi.ProposalRoute, api.IDRequest{ID: id})
+	p, err := Call(r, decideapi.ProposalRoute, api.IDRequest{ID: id})
 	if err != nil || result == "" || !tookEffect(p) {
 		return page, nil
 	}
-	v.SetConfirmation(v.Say("Decided: {0}", Link(page, p.DisplayTitle)))
+	r.SetConfirmation(r.Say("Decided: {0}", Link(page, p.DisplayTitle)))
 	return result, nil
 }
 

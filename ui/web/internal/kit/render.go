@@ -68,38 +68,38 @@ func (f Frame) Has(field, value string, before any) bool {
 func (f Frame) When(at any) template.HTML { return f.when(f.Time, at) }
 
 // render writes a page.
-func (v *Request) render(status allapi.Status, out Page) {
-	f := v.NewFrame(v.Language.Say(out.Title, out.TitleArg), status)
+func (r *Request) render(status allapi.Status, out Page) {
+	f := r.NewFrame(r.Language.Say(out.Title, out.TitleArg), status)
 	f.Live = strings.Fields(out.Live)
 	f.D = out.Data
 	f.Related = out.Related
 	f.Style, f.token.shown = out.Style, out.Shown
 	code := http.StatusOK
-	f.NewProblems = status.Attention - v.SeenProblems()
+	f.NewProblems = status.Attention - r.SeenProblems()
 	// Neither a live update nor the totals of a basket may consume the next page's confirmation.
-	if v.Header.Get("HX-Request")+v.Header.Get("Coop-Totals") == "" {
-		if done := v.Server.confirmation.Swap(nil); done != nil {
+	if r.Header.Get("HX-Request")+r.Header.Get("Coop-Totals") == "" {
+		if done := r.Server.confirmation.Swap(nil); done != nil {
 			f.Done = done.text
 			if done.pending && status.Provisional > 0 {
-				f.Done += " " + v.Say("(pending)")
+				f.Done += " " + r.Say("(pending)")
 			}
 		}
 	}
-	if v.Err != nil {
-		code = httpStatuses[v.Err.Status]
+	if r.Err != nil {
+		code = httpStatuses[r.Err.Status]
 	}
-	v.Server.WritePage(v.Writer, code, out.Template, f)
+	r.Server.WritePage(r.Writer, code, out.Template, f)
 }
 
 // NewFrame returns the data that all pages of this request have in common.
-func (v *Request) NewFrame(title string, status allapi.Status) Frame {
-	keys, _ := v.Cookie(v.Server.KeysCookie())
+func (r *Request) NewFrame(title string, status allapi.Status) Frame {
+	keys, _ := r.Cookie(r.Server.KeysCookie())
 	return Frame{
-		Title: title, Path: v.URL.Path, Self: v.URL.RequestURI(), Status: status, Err: v.Err,
-		Site: v.Server.Site, Translator: v.Translator, Form: v.PostForm, Time: v.Now, Keys: keys == nil ||
+		Title: title, Path: r.URL.Path, Self: r.URL.RequestURI(), Status: status, Err: r.Err,
+		Site: r.Server.Site, Translator: r.Translator, Form: r.PostForm, Time: r.Now, Keys: keys == nil ||
 			keys.Value != "off",
-		Theme: v.theme(), Sample: v.Server.Sample, token: v.formToken(), ShowsResult: v.usedToken && v.Err == nil,
-		limits: v.limits, unused: v.unused, alone: v.alone, outbox: v.outbox,
+		Theme: r.theme(), Sample: r.Server.Sample, token: r.formToken(), ShowsResult: r.usedToken && r.Err == nil,
+		limits: r.limits, unused: r.unused, alone: r.alone, outbox: r.outbox,
 	}
 }
 
@@ -111,10 +111,10 @@ var httpStatuses = map[words.Status]int{
 }
 
 // ShowError shows an error in place of the page.
-func (v *Request) ShowError(status allapi.Status, err *api.Error) {
-	v.Err = err
-	f := v.NewFrame("Coop", status)
-	v.Server.WritePage(v.Writer, httpStatuses[err.Status], "refused", f)
+func (r *Request) ShowError(status allapi.Status, err *api.Error) {
+	r.Err = err
+	f := r.NewFrame("Coop", status)
+	r.Server.WritePage(r.Writer, httpStatuses[err.Status], "refused", f)
 }
 
 // WritePage executes a page's template. It buffers the output, so that a failure does not send half a page.

@@ -9,14 +9,14 @@ import (
 
 // RenderIn executes one template of a page in the language with a tag, or else in the user's. It is for a document that
 // someone else will read, such as an invoice. The template gets a frame with the data, and without a status.
-func (v *Request) RenderIn(pr *api.Presenter, tag, file, name string, data any) (template.HTML, error) {
-	f := Frame{Translator: v.Translator, Time: v.Now, D: data}
-	for _, l := range v.Server.deviceLanguages() {
+func (r *Request) RenderIn(pr *api.Presenter, tag, file, name string, data any) (template.HTML, error) {
+	f := Frame{Translator: r.Translator, Time: r.Now, D: data}
+	for _, l := range r.Server.deviceLanguages() {
 		if l.Tag == tag {
-			f.Translator = v.Server.withNouns(Translator{l}, pr.Nouns)
+			f.Translator = r.Server.withNouns(Translator{l}, pr.Nouns)
 		}
 	}
 	var out strings.Builder
-	err := v.Server.Site.Template(f.Translator, file).ExecuteTemplate(&out, name, f)
+	err := r.Server.Site.Template(f.Translator, file).ExecuteTemplate(&out, name, f)
 	return template.HTML(out.String()), err
 }

@@ -62,8 +62,8 @@ func (s *Server) allowTour(h http.Header) {
 }
 
 // AllowFrames lets the page that is being built show frames from some origins. That page cannot be framed itself.
-func (v *Request) AllowFrames(origins ...string) {
-	h := v.Writer.Header()
+func (r *Request) AllowFrames(origins ...string) {
+	h := r.Writer.Header()
 	h.Set(policyHeader, SecurityHeaders[policyHeader]+"; frame-src "+strings.Join(origins, " "))
 	h.Set("X-Frame-Options", SecurityHeaders["X-Frame-Options"])
 }

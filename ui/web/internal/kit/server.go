@@ -125,12 +125,12 @@ func pageAPI(n *node.Node, l *words.Language, process api.Process) http.Handler 
 }
 
 // NewRequest starts handling a request.
-func (s *Server) NewRequest(w http.ResponseWriter, r *http.Request) *Request {
-	v := &Request{Request: r, Writer: w, Server: s, Translator: s.TranslatorFor(r), Now: s.Now()}
+func (s *Server) NewRequest(w http.ResponseWriter, req *http.Request) *Request {
+	r := &Request{Request: req, Writer: w, Server: s, Translator: s.TranslatorFor(req), Now: s.Now()}
 	if all := s.backends.Load(); all != nil {
-		v.Backend = (*all)[v.Translator]
+		r.Backend = (*all)[r.Translator]
 	}
-	return v
+	return r
 }
 
 // Handler returns the handler for all pages. It admits only authorized browsers on this computer.
@@ -164,8 +164,8 @@ func (s *Server) routes() http.Handler {
 }
 
 // detour returns where to redirect a request for a page of a stage, or "" if the server is at that stage.
-func (s *Server) detour(v *Request, when Stage) string {
-	switch attached := v.Backend != nil; {
+func (s *Server) detour(r *Request, when Stage) string {
+	switch attached := r.Backend != nil; {
 	case when == AnyStage, when == WithCoop && attached:
 		return ""
 	case attached:
@@ -186,14 +186,14 @@ func (s *Server) serve(mux *http.ServeMux, p Route, when Stage) {
 		pattern = "/{$}"
 	}
 	handle := func(do func(*Request, Route)) http.HandlerFunc {
-		return func(w http.ResponseWriter, r *http.Request) {
-			v := s.NewRequest(w, r)
-			if to := s.detour(v, when); to != "" {
-				http.Redirect(w, r, to, http.StatusSeeOther)
+		return func(w http.ResponseWriter, req *http.Request) {
+			r := s.NewRequest(w, req)
+			if to := s.detour(r, when); to != "" {
+				http.Redirect(w, req, to, http.StatusSeeOther)
 				return
 			}
-			defer v.survivePanic()
-			do(v, p)
+			defer r.survivePanic()
+			do(r, p)
 		}
 	}
 	mux.HandleFunc("GET "+pattern, handle((*Request).Show))

@@ -99,10 +99,10 @@ func AppIcon() string {
 const manifestPath = "/manifest.webmanifest"
 
 // manifest serves the web app manifest, with which a browser can install the pages under the co-op's name.
-func (s *Server) manifest(w http.ResponseWriter, r *http.Request) {
-	v, name := s.NewRequest(w, r), "Coop"
-	if v.Backend != nil {
-		_ = v.ReadView(func(pr *api.Presenter) error { // if the node has stopped, the default name stays
+func (s *Server) manifest(w http.ResponseWriter, req *http.Request) {
+	r, name := s.NewRequest(w, req), "Coop"
+	if r.Backend != nil {
+		_ = r.ReadView(func(pr *api.Presenter) error { // if the node has stopped, the default name stays
 			if status, _ := allapi.StatusRoute.Answer(pr, allapi.StatusRequest{}); status.Coop.Name != "" {
 				name = status.Coop.Name
 			}
@@ -111,7 +111,7 @@ func (s *Server) manifest(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "application/manifest+json")
 	_ = json.NewEncoder(w).Encode(map[string]any{ // a client that went away is not our error
-		"name": name, "short_name": name, "id": "/", "start_url": "/", "display": "standalone", "lang": v.Language.Tag,
+		"name": name, "short_name": name, "id": "/", "start_url": "/", "display": "standalone", "lang": r.Language.Tag,
 		"background_color": "#f2f4ea", "theme_color": "#f2f4ea",
 		"icons": []map[string]string{{"src": assetPath("favicon.svg"), "sizes": "any", "type": "image/svg+xml"}},
 	})

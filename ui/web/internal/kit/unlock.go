@@ -17,13 +17,13 @@ func (Translator) Locked(err *api.Error) bool {
 }
 
 // unlock unlocks the keys if the form includes a passphrase. It deletes that field, so that no page can echo it.
-func (v *Request) unlock() error {
-	said, ok := v.PostForm[unlockField]
-	if !ok || v.Backend == nil {
+func (r *Request) unlock() error {
+	said, ok := r.PostForm[unlockField]
+	if !ok || r.Backend == nil {
 		return nil
 	}
-	delete(v.PostForm, unlockField)
-	_, err := Call(v, computerapi.UnlockRoute, computerapi.UnlockRequest{Passphrase: said[0]})
+	delete(r.PostForm, unlockField)
+	_, err := Call(r, computerapi.UnlockRoute, computerapi.UnlockRequest{Passphrase: said[0]})
 	return err
 }
 
@@ -37,4 +37,4 @@ func showUnlock(_ *api.Presenter, r *Request) (Page, error) {
 }
 
 // ReloadPage is the action that returns to the requested page after unlocking.
-func ReloadPage(v *Request) (string, error) { return v.URL.RequestURI(), nil }
+func ReloadPage(r *Request) (string, error) { return r.URL.RequestURI(), nil }

@@ -11,19 +11,19 @@ const (
 )
 
 // readUnsyncedAnswer passes the user's answer to the node, and deletes it from the form.
-func (v *Request) readUnsyncedAnswer() {
-	if v.PostForm.Has(unsyncedField) && v.Backend != nil {
-		delete(v.PostForm, unsyncedField)
-		v.Backend.Node.AcceptUnsynced()
+func (r *Request) readUnsyncedAnswer() {
+	if r.PostForm.Has(unsyncedField) && r.Backend != nil {
+		delete(r.PostForm, unsyncedField)
+		r.Backend.Node.AcceptUnsynced()
 	}
 }
 
 // checkSynced returns an error if the user must be asked first. The sample co-op has nobody to sync with.
-func (v *Request) checkSynced() error {
-	if v.Server.Sample {
+func (r *Request) checkSynced() error {
+	if r.Server.Sample {
 		return nil
 	}
-	return v.Backend.Node.CheckSynced(v.Context())
+	return r.Backend.Node.CheckSynced(r.Context())
 }
 
 // showUnsynced asks whether to sign anyway. Its form posts the same fields again.

@@ -23,19 +23,19 @@ const maxPhotoFormBytes = MaxFormBytes + listing.MaxPhotos*(node.MaxPictureBytes
 //
 // If the Content-Length exceeds the limit, it skips the files. It does not close the connection, because a browser
 // that is still sending would show a network error and lose the user's text.
-func (v *Request) readParts() error {
-	long, takesLong := v.Server.Site.merged.StreamedFields[v.URL.Path]
-	body := &countedBody{v.Body, v.ContentLength}
-	v.Body = body
-	oversize := !takesLong && v.ContentLength > maxPhotoFormBytes
+func (r *Request) readParts() error {
+	long, takesLong := r.Server.Site.merged.StreamedFields[r.URL.Path]
+	body := &countedBody{r.Body, r.ContentLength}
+	r.Body = body
+	oversize := !takesLong && r.ContentLength > maxPhotoFormBytes
 	if !takesLong && !oversize {
-		v.Body = http.MaxBytesReader(v.Writer, v.Body, maxPhotoFormBytes)
+		r.Body = http.MaxBytesReader(r.Writer, r.Body, maxPhotoFormBytes)
 	}
-	parts, err := v.MultipartReader()
+	parts, err := r.MultipartReader()
 	if err != nil {
 		return api.UnreadableRequest(err)
 	}
-	v.PostForm = url.Values{}
+	r.PostForm = url.Values{}
 	var wrong error
 	for left := MaxFormBytes; ; {
 		part, err := parts.NextPart()
@@ -49,19 +49,19 @@ func (v *Request) readParts() error {
 			return api.UnreadableRequest(err)
 		}
 		if (takesLong && part.FormName() == long) || part.FormName() == TableField {
-			v.Files = Uploads{part, parts, body}
+			r.Files = Uploads{part, parts, body}
 			return wrong
 		}
 		if part.FileName() != "" {
 			if oversize {
 				continue
 			}
-			name, err := v.addUpload(part, body.unread)
+			name, err := r.addUpload(part, body.unread)
 			if err != nil {
 				wrong = errors.Join(wrong, err)
 				continue
 			}
-			v.PostForm.Add(part.FormName(), name)
+			r.PostForm.Add(part.FormName(), name)
 			continue
 		}
 		b, err := io.ReadAll(io.LimitReader(part, int64(left)+1))
@@ -72,24 +72,24 @@ func (v *Request) readParts() error {
 			return api.UnreadableRequest(err)
 		}
 		left -= len(b) + len(part.FormName()) + 1 // empty fields take memory too
-		v.PostForm.Add(part.FormName(), string(b))
+		r.PostForm.Add(part.FormName(), string(b))
 	}
 }
 
 // addUpload stores an uploaded attachment or photo, and returns the value that stands for it in the form. The
 // request has unread bytes left.
-func (v *Request) addUpload(part *multipart.Part, unread int64) (string, error) {
-	if part.FormName() != AttachmentField || v.Backend == nil {
-		return v.addPhoto(part, unread)
+func (r *Request) addUpload(part *multipart.Part, unread int64) (string, error) {
+	if part.FormName() != AttachmentField || r.Backend == nil {
+		return r.addPhoto(part, unread)
 	}
-	f, err := v.Backend.Node.AddAttachment(part.FileName(), part)
+	f, err := r.Backend.Node.AddAttachment(part.FileName(), part)
 	return f.String(), err
 }
 
 // addPhoto stores an uploaded picture as a photo and returns its name. A QR code or a logo is not stored, but kept
 // in v.picture for the page that asked for it.
-func (v *Request) addPhoto(part *multipart.Part, unread int64) (string, error) {
-	file, raw := io.Reader(part), slices.Contains(v.Server.Site.merged.RawPictures, v.URL.Path)
+func (r *Request) addPhoto(part *multipart.Part, unread int64) (string, error) {
+	file, raw := io.Reader(part), slices.Contains(r.Server.Site.merged.RawPictures, r.URL.Path)
 	if raw { // only text can follow it
 		file = node.SizedUpload(part, unread-MaxFormBytes)
 	}
@@ -100,11 +100,11 @@ func (v *Request) addPhoto(part *multipart.Part, unread int64) (string, error) {
 	if err != nil {
 		return "", api.UnreadableRequest(err)
 	}
-	if v.Backend == nil || raw {
-		v.Picture = b
+	if r.Backend == nil || raw {
+		r.Picture = b
 		return "", nil
 	}
-	p, err := v.Backend.Node.AddPhoto(b)
+	p, err := r.Backend.Node.AddPhoto(b)
 	if err != nil {
 		return "", reason.New("photo/wrong", part.FileName(), err)
 	}

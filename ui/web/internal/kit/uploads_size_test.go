@@ -32,24 +32,24 @@ func TestOversizeFileIsRefusedByContentLength(t *testing.T) {
 		extra   int64
 		refused bool
 	}{{limit, 0, false}, {limit + 1, 0, true}, {limit / 2, limit, true}, {limit / 2, maxPhotoFormBytes, true}} {
-		v := postFile(TableField, c.size, c.extra)
-		if err := v.readParts(); err != nil {
+		r := postFile(TableField, c.size, c.extra)
+		if err := r.readParts(); err != nil {
 			t.Fatal(err)
 		}
-		data, err := v.Files.ReadOne(func([]byte) (int64, error) { return limit, reason.New("table/large", 1) })
+		data, err := r.Files.ReadOne(func([]byte) (int64, error) { return limit, reason.New("table/large", 1) })
 		if reason.Is(err, "table/large") != c.refused || !c.refused && len(data) != c.size {
 			t.Errorf("%+v: got %d bytes and %v", c, len(data), err)
 		}
-		if left, _ := io.Copy(io.Discard, v.Body); left > 0 {
+		if left, _ := io.Copy(io.Discard, r.Body); left > 0 {
 			t.Errorf("%+v: the browser still has %d bytes to send", c, left)
 		}
 	}
 }
 
 func TestOversizeFormKeepsItsTextAndNoFile(t *testing.T) {
-	v := postFile("photo", 100, maxPhotoFormBytes)
-	err := v.readParts()
-	if !reason.Is(err, "request/unreadable") || v.Picture != nil || v.PostForm.Get("note") != "typed" {
-		t.Errorf("got %v, a picture of %d bytes and the fields %v", err, len(v.Picture), v.PostForm)
+	r := postFile("photo", 100, maxPhotoFormBytes)
+	err := r.readParts()
+	if !reason.Is(err, "request/unreadable") || r.Picture != nil || r.PostForm.Get("note") != "typed" {
+		t.Errorf("got %v, a picture of %d bytes and the fields %v", err, len(r.Picture), r.PostForm)
 	}
 }

@@ -139,42 +139,42 @@ func (f dealHelpers) Status(d marketapi.Deal) template.HTML {
 	return f.Say("Dispute settled")
 }
 
-func closeNeed(v *kit.Request) (string, error) {
-	return v.Sign(market.CloseListing{ID: v.Typed("listing")})
+func closeNeed(r *kit.Request) (string, error) {
+	return r.Sign(market.CloseListing{ID: r.Typed("listing")})
 }
 
-func deliverDeal(v *kit.Request) (string, error) {
-	if shared.NeedsHoursEcho(v) {
+func deliverDeal(r *kit.Request) (string, error) {
+	if shared.NeedsHoursEcho(r) {
 		return kit.ShowAgain, nil
 	}
-	return v.Sign(market.DeliverDeal{
-		Deal: v.PathValue("id"), Amount: v.Typed("amount"), Day: v.Typed("day"), Note: v.Typed("note"),
+	return r.Sign(market.DeliverDeal{
+		Deal: r.PathValue("id"), Amount: r.Typed("amount"), Day: r.Typed("day"), Note: r.Typed("note"),
 	})
 }
 
 // receiveDeal pays the amount that the page showed. It fails if the provider has changed that since.
-func receiveDeal(v *kit.Request) (string, error) {
-	return v.Sign(market.ReceiveDeal{Deal: v.PathValue("id"), Amount: v.Typed("due")})
+func receiveDeal(r *kit.Request) (string, error) {
+	return r.Sign(market.ReceiveDeal{Deal: r.PathValue("id"), Amount: r.Typed("due")})
 }
 
 // settleDeal agrees to the other party's amount, or proposes the typed one.
-func settleDeal(v *kit.Request) (string, error) {
-	cmd := market.SettleDeal{Deal: v.PathValue("id"), Amount: v.Typed("due"), Note: v.Typed("note")}
+func settleDeal(r *kit.Request) (string, error) {
+	cmd := market.SettleDeal{Deal: r.PathValue("id"), Amount: r.Typed("due"), Note: r.Typed("note")}
 	if cmd.Amount == "" {
-		if shared.NeedsHoursEcho(v) {
+		if shared.NeedsHoursEcho(r) {
 			return kit.ShowAgain, nil
 		}
-		cmd.Amount = v.Typed("amount")
+		cmd.Amount = r.Typed("amount")
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }
 
-func reviewDeal(v *kit.Request) (string, error) {
-	choice := v.Typed("recommends")
+func reviewDeal(r *kit.Request) (string, error) {
+	choice := r.Typed("recommends")
 	if choice != "yes" && choice != "no" {
 		return "", reason.New("review/no-choice")
 	}
-	return v.Sign(market.ReviewDeal{Deal: v.PathValue("id"), Recommends: choice == "yes", Text: v.Typed("text")})
+	return r.Sign(market.ReviewDeal{Deal: r.PathValue("id"), Recommends: choice == "yes", Text: r.Typed("text")})
 }
 
 // reviewsPerPage keeps a list of reviews within the size limit for pages.

@@ -58,13 +58,13 @@ func listSearches(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "searches", Title: "Matches", Data: p, Live: "matches"}, err
 }
 
-func saveSearch(v *kit.Request) (string, error) {
-	q := marketapi.SavedSearch{Words: v.Typed("words"), Kind: v.Typed("kind")}
-	return kit.CallAndConfirm(v, marketapi.SaveSearchRoute, q,
-		v.Say("Search saved. You’ll be notified of new listings that match it."), "")
+func saveSearch(r *kit.Request) (string, error) {
+	q := marketapi.SavedSearch{Words: r.Typed("words"), Kind: r.Typed("kind")}
+	return kit.CallAndConfirm(r, marketapi.SaveSearchRoute, q,
+		r.Say("Search saved. You’ll be notified of new listings that match it."), "")
 }
 
-func deleteSearch(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, marketapi.DeleteSearchRoute, marketapi.SavedSearch{Words: v.Typed("search")})
+func deleteSearch(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, marketapi.DeleteSearchRoute, marketapi.SavedSearch{Words: r.Typed("search")})
 	return "", err
 }

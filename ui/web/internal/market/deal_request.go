@@ -106,43 +106,43 @@ func (p *requestPage) loadReview(pr *api.Presenter, r *kit.Request) error {
 }
 
 // typedQuantity returns the posted field "count", or nil if it is empty.
-func typedQuantity(v *kit.Request) (*int64, error) {
-	if v.Typed("count") == "" {
+func typedQuantity(r *kit.Request) (*int64, error) {
+	if r.Typed("count") == "" {
 		return nil, nil
 	}
-	n, ok := parse.Int[int64](v.Typed("count"))
+	n, ok := parse.Int[int64](r.Typed("count"))
 	if !ok {
-		return nil, reason.New("request/number", "count", v.Typed("count"))
+		return nil, reason.New("request/number", "count", r.Typed("count"))
 	}
 	return &n, nil
 }
 
 // requestCommand returns the request that the posted form describes.
-func requestCommand(v *kit.Request) (cmd market.RequestDeal, err error) {
-	lastDay := v.Typed("until")
-	if lastDay == "" && v.Typed("until-time") != "" {
-		lastDay = v.Typed("from")
+func requestCommand(r *kit.Request) (cmd market.RequestDeal, err error) {
+	lastDay := r.Typed("until")
+	if lastDay == "" && r.Typed("until-time") != "" {
+		lastDay = r.Typed("from")
 	}
 	cmd = market.RequestDeal{
-		Listing: v.PathValue("id"), Amount: v.Typed("amount"), Unit: v.Typed("unit"), Loan: v.Typed("loan") != "",
-		From:  strings.TrimSpace(v.Typed("from") + " " + v.Typed("from-time")),
-		Until: strings.TrimSpace(lastDay + " " + v.Typed("until-time")), Note: v.Typed("note"),
+		Listing: r.PathValue("id"), Amount: r.Typed("amount"), Unit: r.Typed("unit"), Loan: r.Typed("loan") != "",
+		From:  strings.TrimSpace(r.Typed("from") + " " + r.Typed("from-time")),
+		Until: strings.TrimSpace(lastDay + " " + r.Typed("until-time")), Note: r.Typed("note"),
 	}
-	cmd.Message = v.Typed("message")
-	cmd.Count, err = typedQuantity(v)
+	cmd.Message = r.Typed("message")
+	cmd.Count, err = typedQuantity(r)
 	return cmd, err
 }
 
-func reviewRequest(v *kit.Request) (string, error) { return v.Review(requestCommand(v)) }
+func reviewRequest(r *kit.Request) (string, error) { return r.Review(requestCommand(r)) }
 
 // sendRequest signs the request, unless its total is no longer the one that the user reviewed.
-func sendRequest(v *kit.Request) (string, error) {
-	cmd, err := requestCommand(v)
+func sendRequest(r *kit.Request) (string, error) {
+	cmd, err := requestCommand(r)
 	if err != nil {
 		return "", err
 	}
-	cmd.Expect = v.Typed("total")
-	return v.SignAndOpen("/deals/", cmd)
+	cmd.Expect = r.Typed("total")
+	return r.SignAndOpen("/deals/", cmd)
 }
 
 // stockPage is the form with which an owner sets a listing's stock.
@@ -160,16 +160,16 @@ func showStockForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 	return kit.Page{Template: "deal-stock", Title: "Stock and bookings", Data: p}, err
 }
 
-func saveStock(v *kit.Request) (string, error) {
-	count, err := typedQuantity(v)
+func saveStock(r *kit.Request) (string, error) {
+	count, err := typedQuantity(r)
 	if err != nil {
 		return "", err
 	}
-	cmd := market.SetStock{Listing: v.PathValue("id"), Count: count, Mode: v.Typed("mode")}
-	cmd.Loan = new(v.Typed("loan") != "")
-	if taken, ok := parse.Int[int64](v.Typed("taken")); ok {
+	cmd := market.SetStock{Listing: r.PathValue("id"), Count: count, Mode: r.Typed("mode")}
+	cmd.Loan = new(r.Typed("loan") != "")
+	if taken, ok := parse.Int[int64](r.Typed("taken")); ok {
 		cmd.Taken = &taken
 	}
-	_, err = v.Do(cmd)
+	_, err = r.Do(cmd)
 	return "/offers/" + cmd.Listing, err
 }

@@ -143,11 +143,11 @@ func showEditListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // parseListingForm returns the listing that the submitted form describes.
-func parseListingForm(v *kit.Request) (l market.Listing, err error) {
-	price := shared.StoredPrice(v.Server.WithLatestNouns(v.Translator), v.Typed("price"))
-	field := func(name string) *string { return new(v.Typed(name)) }
+func parseListingForm(r *kit.Request) (l market.Listing, err error) {
+	price := shared.StoredPrice(r.Server.WithLatestNouns(r.Translator), r.Typed("price"))
+	field := func(name string) *string { return new(r.Typed(name)) }
 	ends := int64(0)
-	if typed := v.Typed("expires"); typed != "" {
+	if typed := r.Typed("expires"); typed != "" {
 		last, err := parse.Day(typed)
 		if err != nil {
 			return l, parse.Or(err, reason.New("request/day", typed))
@@ -156,45 +156,45 @@ func parseListingForm(v *kit.Request) (l market.Listing, err error) {
 	}
 	return market.Listing{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
 		Category: field("category"), Quantity: field("quantity"), Place: field("place"), Expires: &ends,
-		Photos: shared.PhotosToKeep(v)}, nil
+		Photos: shared.PhotosToKeep(r)}, nil
 }
 
 // changedSharing returns whether to share the listing with the network, or nil if the user left that as it was.
-func changedSharing(v *kit.Request) *bool {
-	if v.Typed("shared") == v.Typed("shared-before") {
+func changedSharing(r *kit.Request) *bool {
+	if r.Typed("shared") == r.Typed("shared-before") {
 		return nil
 	}
-	return new(v.Typed("shared") != "")
+	return new(r.Typed("shared") != "")
 }
 
-func addListing(v *kit.Request) (string, error) {
-	l, err := parseListingForm(v)
+func addListing(r *kit.Request) (string, error) {
+	l, err := parseListingForm(r)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndOpen("/offers/", market.AddListing{Listing: l, For: v.Typed("who"), Shared: changedSharing(v)})
+	return r.SignAndOpen("/offers/", market.AddListing{Listing: l, For: r.Typed("who"), Shared: changedSharing(r)})
 }
 
-func saveListing(v *kit.Request) (string, error) {
-	l, err := parseListingForm(v)
+func saveListing(r *kit.Request) (string, error) {
+	l, err := parseListingForm(r)
 	if err != nil {
 		return "", err
 	}
-	base, err := kit.PostedVersion(v)
+	base, err := kit.PostedVersion(r)
 	if err != nil {
 		return "", err
 	}
-	cmd := market.EditListing{ID: v.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(v)}
-	next, err := signListingChange(v, cmd)
+	cmd := market.EditListing{ID: r.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(r)}
+	next, err := signListingChange(r, cmd)
 	return next, kit.IgnoreUnchanged(err)
 }
 
 // signListingChange signs a change to the page's listing, and leads to it, or to its copy if the user took it over.
-func signListingChange(v *kit.Request, cmd command.Command) (string, error) {
-	id := v.PathValue("id")
-	made, err := v.Do(cmd)
+func signListingChange(r *kit.Request, cmd command.Command) (string, error) {
+	id := r.PathValue("id")
+	made, err := r.Do(cmd)
 	if err == nil {
-		err = v.ReadView(func(pr *api.Presenter) error {
+		err = r.ReadView(func(pr *api.Presenter) error {
 			if pr.State.Listings.Has(made.ID) {
 				id = made.ID.String()
 			}
@@ -207,9 +207,9 @@ func signListingChange(v *kit.Request, cmd command.Command) (string, error) {
 // renewalPeriod is how long a listing stays up after it is renewed.
 const renewalPeriod = 30 * 24 * time.Hour
 
-func renewListing(v *kit.Request) (string, error) {
-	ends := v.Server.Now().Add(renewalPeriod).UnixMilli()
-	return signListingChange(v, market.EditListing{ID: v.PathValue("id"), Listing: market.Listing{Expires: &ends}})
+func renewListing(r *kit.Request) (string, error) {
+	ends := r.Server.Now().Add(renewalPeriod).UnixMilli()
+	return signListingChange(r, market.EditListing{ID: r.PathValue("id"), Listing: market.Listing{Expires: &ends}})
 }
 
 // listingHelpers has the template helpers for listings and price lists.

@@ -37,66 +37,66 @@ func (p importPage) Warnings() []*api.Localized {
 	return all[:min(len(all), shared.MaxPreviewRows)]
 }
 
-func showImport(_ *api.Presenter, v *kit.Request) (kit.Page, error) {
-	if p, ok := v.Result.(importPage); ok {
-		v.Reviewing = true
+func showImport(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
+	if p, ok := r.Result.(importPage); ok {
+		r.Reviewing = true
 		return kit.Page{Template: "offers-import-preview", Title: "Review price list", Data: p, Style: "upload"}, nil
 	}
 	return kit.Page{Template: "offers-import", Title: "Import a price list", Style: "upload"}, nil
 }
 
 // importOf returns the command that imports an uploaded price list with the posted choices.
-func importOf(v *kit.Request, u shared.PriceListUpload) market.Import {
+func importOf(r *kit.Request, u shared.PriceListUpload) market.Import {
 	o := u.Options
 	return market.Import{
 		File: u.File, Unit: o.Unit, Decimals: o.Decimals, List: o.List, Encoding: o.Encoding, Sheet: o.Sheet,
 		HeaderRow: o.HeaderRow, Roles: o.Roles,
-		CloseGone: v.Typed("close") != "", TrustCodes: v.Typed("trust") != "",
+		CloseGone: r.Typed("close") != "", TrustCodes: r.Typed("trust") != "",
 	}
 }
 
-func previewImport(v *kit.Request) (string, error) {
-	u, err := priceList(v)
+func previewImport(r *kit.Request) (string, error) {
+	u, err := priceList(r)
 	if err != nil {
 		return "", err
 	}
-	return kit.ShowAgain, planImport(v, importPage{Upload: u})
+	return kit.ShowAgain, planImport(r, importPage{Upload: u})
 }
 
 // planImport adds to p what the import would do, and makes it the page to show.
-func planImport(v *kit.Request, p importPage) error {
-	v.Result = p
+func planImport(r *kit.Request, p importPage) error {
+	r.Result = p
 	if p.Upload.List.Err() != nil {
 		return nil
 	}
-	q := marketapi.ImportRequest{Import: importOf(v, p.Upload), Look: true}
-	plan, err := kit.Call(v, marketapi.ImportRoute, q)
+	q := marketapi.ImportRequest{Import: importOf(r, p.Upload), Look: true}
+	plan, err := kit.Call(r, marketapi.ImportRoute, q)
 	if err == nil {
 		p.Plan = &plan
-		v.Result = p
+		r.Result = p
 	}
 	return err
 }
 
-func importListings(v *kit.Request) (string, error) {
-	u, err := priceList(v)
+func importListings(r *kit.Request) (string, error) {
+	u, err := priceList(r)
 	if err != nil {
 		return "", err
 	}
-	if !u.Reviewed || v.Typed("trust") != v.Typed("shown-trust") {
-		return kit.ShowAgain, planImport(v, importPage{Upload: u, Stale: true})
+	if !u.Reviewed || r.Typed("trust") != r.Typed("shown-trust") {
+		return kit.ShowAgain, planImport(r, importPage{Upload: u, Stale: true})
 	}
-	q := marketapi.ImportRequest{Import: importOf(v, u)}
-	out, err := api.Call(context.WithoutCancel(v.IdempotentContext()), v.Backend.Client, marketapi.ImportRoute, q)
+	q := marketapi.ImportRequest{Import: importOf(r, u)}
+	out, err := api.Call(context.WithoutCancel(r.IdempotentContext()), r.Backend.Client, marketapi.ImportRoute, q)
 	if err != nil {
-		return "", cmp.Or(planImport(v, importPage{Upload: u}), err)
+		return "", cmp.Or(planImport(r, importPage{Upload: u}), err)
 	}
-	v.Signed = true
+	r.Signed = true
 	closed := 0
 	if q.CloseGone {
 		closed = len(out.Gone)
 	}
-	v.SetConfirmation(v.Say("Price list imported: {0} new, {1} changed, {2} closed.", len(out.New), len(out.Changed),
+	r.SetConfirmation(r.Say("Price list imported: {0} new, {1} changed, {2} closed.", len(out.New), len(out.Changed),
 		closed))
 	if u.List.Rows != nil && u.List.Rows[0].List == "" {
 		return "/offers?which=mine", nil

@@ -31,8 +31,8 @@ type host interface {
 	JoinNetwork(context.Context, start.JoinAs) (*node.Node, error)
 }
 
-func hostOf(v *kit.Request) (host, error) {
-	if machine, ok := v.Server.Host.(interface{ Computer() any }); ok {
+func hostOf(r *kit.Request) (host, error) {
+	if machine, ok := r.Server.Host.(interface{ Computer() any }); ok {
 		if h, ok := machine.Computer().(host); ok {
 			return h, nil
 		}
@@ -80,8 +80,8 @@ func (h hubStatus) code() string {
 
 // readHub returns the status of the network that link names or, if it has none that is open, the one being joined. The
 // hub never waits for the co-op's node, so that may wait for it.
-func readHub(visit *kit.Request, link network.Link) (h hubStatus) {
-	machine, err := hostOf(visit)
+func readHub(r *kit.Request, link network.Link) (h hubStatus) {
+	machine, err := hostOf(r)
 	if err != nil {
 		return h
 	}
@@ -95,9 +95,9 @@ func readHub(visit *kit.Request, link network.Link) (h hubStatus) {
 	}
 	h.Name = h.node.Knocks()
 	hasLeft := false
-	err = h.node.Read(visit.Context(), func(v *view.View) {
+	err = h.node.Read(r.Context(), func(v *view.View) {
 		hasLeft = v.Known && v.Me.ID == record.ID{}
-		h.fill(api.NewPresenter(v, visit.Speaker()))
+		h.fill(api.NewPresenter(v, r.Speaker()))
 	})
 	if err != nil {
 		h.node = nil
@@ -145,25 +145,25 @@ func (h *hubStatus) fill(hub *api.Presenter) {
 }
 
 // joinedHub is like [readHub] for an action. It fails unless the co-op has joined.
-func joinedHub(v *kit.Request) (h hubStatus, err error) {
+func joinedHub(r *kit.Request) (h hubStatus, err error) {
 	var link network.Link
-	err = v.ReadView(func(home *api.Presenter) error {
+	err = r.ReadView(func(home *api.Presenter) error {
 		link, _ = home.State.Network.Link()
 		return nil
 	})
-	if h = readHub(v, link); err == nil && !h.Joined() {
+	if h = readHub(r, link); err == nil && !h.Joined() {
 		err = reason.New("outside/not-here")
 	}
 	return h, err
 }
 
-func clientOf(v *kit.Request, hub *node.Node) *api.Client {
-	return api.Direct(allapi.New(hub, v.Language, api.Process{}))
+func clientOf(r *kit.Request, hub *node.Node) *api.Client {
+	return api.Direct(allapi.New(hub, r.Language, api.Process{}))
 }
 
 // signInHub is like [kit.Request.Do] for a command in the network.
-func signInHub(v *kit.Request, h hubStatus, cmd command.Command) (api.CommandResult, error) {
-	made, err := clientOf(v, h.node).Do(context.WithoutCancel(v.IdempotentContext()), cmd)
-	v.Signed = v.Signed || err == nil
+func signInHub(r *kit.Request, h hubStatus, cmd command.Command) (api.CommandResult, error) {
+	made, err := clientOf(r, h.node).Do(context.WithoutCancel(r.IdempotentContext()), cmd)
+	r.Signed = r.Signed || err == nil
 	return made, err
 }

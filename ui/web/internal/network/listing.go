@@ -41,7 +41,7 @@ func showListing(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	return kit.Page{Template: "network-listing", Title: "{0}", TitleArg: d.Title, Data: d}, err
 }
 
-func askAboutListing(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(networks.AskNetwork{Listing: v.PathValue("id"), Text: v.Typed("text")},
-		v.Say("Your delegates will pass your question on."), v.URL.Path)
+func askAboutListing(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(networks.AskNetwork{Listing: r.PathValue("id"), Text: r.Typed("text")},
+		r.Say("Your delegates will pass your question on."), r.URL.Path)
 }

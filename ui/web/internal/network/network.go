@@ -76,18 +76,18 @@ func redirectToNetwork(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Redirect: "/network"}, nil
 }
 
-func passOn(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(networks.PassOnQuestion{ID: v.Typed("id")}, v.Say("Question passed on."), "/network")
+func passOn(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(networks.PassOnQuestion{ID: r.Typed("id")}, r.Say("Question passed on."), "/network")
 }
 
-func answerNetworkRequest(v *kit.Request) (string, error) {
-	made, err := v.Do(networks.AnswerNetworkRequest{Request: v.Typed("id"), Decline: v.Typed("do") == "decline"})
+func answerNetworkRequest(r *kit.Request) (string, error) {
+	made, err := r.Do(networks.AnswerNetworkRequest{Request: r.Typed("id"), Decline: r.Typed("do") == "decline"})
 	if refused := made.NotCredited(); refused != nil {
-		v.SetConfirmation("<b>" + kit.Isolated(v.Sentence(refused.Text)) + "</b>")
+		r.SetConfirmation("<b>" + kit.Isolated(r.Sentence(refused.Text)) + "</b>")
 	}
 	return "", err
 }
 
-func finishPayment(v *kit.Request) (string, error) {
-	return v.Sign(networks.FinishNetworkPayment{Payment: v.Typed("id"), Return: v.Typed("do") == "return"})
+func finishPayment(r *kit.Request) (string, error) {
+	return r.Sign(networks.FinishNetworkPayment{Payment: r.Typed("id"), Return: r.Typed("do") == "return"})
 }

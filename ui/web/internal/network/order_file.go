@@ -14,17 +14,17 @@ func showOrderFile(*api.Presenter, *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "order-file", Title: "Enter a co-op’s order file"}, nil
 }
 
-func importOrderFile(v *kit.Request) (string, error) {
-	file, err := shared.PostedImportFile(v, func([]byte) (int64, error) {
+func importOrderFile(r *kit.Request) (string, error) {
+	file, err := shared.PostedImportFile(r, func([]byte) (int64, error) {
 		return sheet.MaxBytes, reason.New("sale/not-an-order", sale.MaxLines)
 	})
 	if err != nil {
 		return "", err
 	}
-	cmd := sales.ImportSale{File: file, Amount: v.Typed("total"), Encoding: v.Typed("encoding")}
-	path, err := v.SignAndOpen("/sales/", cmd)
-	if shared.AsksEncoding(v, err) {
-		v.PostForm.Set("packed", kit.PackFile(file))
+	cmd := sales.ImportSale{File: file, Amount: r.Typed("total"), Encoding: r.Typed("encoding")}
+	path, err := r.SignAndOpen("/sales/", cmd)
+	if shared.AsksEncoding(r, err) {
+		r.PostForm.Set("packed", kit.PackFile(file))
 	}
 	return path, err
 }

@@ -62,20 +62,20 @@ func (d *payPage) loadReview(pr *api.Presenter) error {
 }
 
 // addressedPayment returns the payment that the form describes. A member's name is no address.
-func addressedPayment(v *kit.Request) (command.Command, error) {
-	cmd := payments.Pay{Who: v.Typed("to"), Amount: v.Typed("amount"), Note: v.Typed("note"), Day: v.Typed("day")}
-	return cmd, v.ReadView(func(pr *api.Presenter) error {
-		_, err := outside.Peers(&pr.State.Acts).Parse(v.Typed("to"))
+func addressedPayment(r *kit.Request) (command.Command, error) {
+	cmd := payments.Pay{Who: r.Typed("to"), Amount: r.Typed("amount"), Note: r.Typed("note"), Day: r.Typed("day")}
+	return cmd, r.ReadView(func(pr *api.Presenter) error {
+		_, err := outside.Peers(&pr.State.Acts).Parse(r.Typed("to"))
 		return err
 	})
 }
 
-func reviewAddress(v *kit.Request) (string, error) { return v.Review(addressedPayment(v)) }
+func reviewAddress(r *kit.Request) (string, error) { return r.Review(addressedPayment(r)) }
 
-func payAddress(v *kit.Request) (string, error) {
-	cmd, err := addressedPayment(v)
+func payAddress(r *kit.Request) (string, error) {
+	cmd, err := addressedPayment(r)
 	if err == nil {
-		_, err = v.Do(cmd)
+		_, err = r.Do(cmd)
 	}
 	return "/network", err
 }

@@ -129,12 +129,12 @@ func (d setupPage) Button(step string) string {
 }
 
 // enterAs returns the co-op's name. It fails if the user may not act in it, or if this computer has done so already.
-func enterAs(v *kit.Request, asDevice bool) (name string, err error) {
-	err = v.ReadView(func(home *api.Presenter) error {
+func enterAs(r *kit.Request, asDevice bool) (name string, err error) {
+	err = r.ReadView(func(home *api.Presenter) error {
 		link, linked := home.State.Network.Link()
 		trades := linked && !link.Closed
 		name = home.State.People.Name
-		switch hub := readHub(v, link); {
+		switch hub := readHub(r, link); {
 		case !mayEnter(home):
 			return reason.New("outside/not-officer")
 		case hub.Runs() && !hub.NoNetwork && hub.Refusal == nil:
@@ -142,7 +142,7 @@ func enterAs(v *kit.Request, asDevice bool) (name string, err error) {
 		case trades && !asDevice:
 			return reason.New("outside/device-code", link.Terms.Name)
 		case asDevice: // other co-ops see it, and the officers can tell whose it is
-			name = v.Language.Say("computer") + " " + outside.Code(home.Me.ID)
+			name = r.Language.Say("computer") + " " + outside.Code(home.Me.ID)
 		}
 		return nil
 	})
@@ -152,21 +152,21 @@ func enterAs(v *kit.Request, asDevice bool) (name string, err error) {
 // usualCredit is the credit limit of the template for networks, which sets it only for hours.
 const usualCredit = 100
 
-func foundNetwork(v *kit.Request) (string, error) {
-	as, err := enterAs(v, false)
+func foundNetwork(r *kit.Request) (string, error) {
+	as, err := enterAs(r, false)
 	if err != nil {
 		return "", err
 	}
-	name, err := member.TidyName(v.Typed("name")) // it must also be valid as the name of an account
+	name, err := member.TidyName(r.Typed("name")) // it must also be valid as the name of an account
 	if err != nil {
 		return "", reason.New("outside/name", member.MaxNameLen)
 	}
-	machine, err := hostOf(v)
+	machine, err := hostOf(r)
 	if err != nil {
 		return "", err
 	}
-	unit := v.Typed("unit")
-	hub, err := machine.FoundNetwork(v.Context(), start.FoundAs{
+	unit := r.Typed("unit")
+	hub, err := machine.FoundNetwork(r.Context(), start.FoundAs{
 		Name: name, As: as, Template: "network", Units: []string{fmt.Sprint(unit, ":", member.MaxScale)},
 		Bylaws: []string{
 			member.JoinApproval + "=" + member.ApproveAlways,
@@ -176,41 +176,41 @@ func foundNetwork(v *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return "", applyFromHome(v, hub)
+	return "", applyFromHome(r, hub)
 }
 
-func joinNetwork(v *kit.Request) (string, error) {
-	code := start.FindCode(v.Typed("code"))
+func joinNetwork(r *kit.Request) (string, error) {
+	code := start.FindCode(r.Typed("code"))
 	invite, err := member.ParseInvite(code)
 	if err != nil {
 		return "", err
 	}
-	as, err := enterAs(v, invite.ForDevice())
+	as, err := enterAs(r, invite.ForDevice())
 	if err != nil {
 		return "", err
 	}
-	err = v.ReadView(func(home *api.Presenter) error {
+	err = r.ReadView(func(home *api.Presenter) error {
 		if invite.Coop == home.State.People.Coop || invite.ForRecovery() {
 			return reason.New("outside/other-code")
 		}
 		return nil
 	})
-	machine, noHost := hostOf(v)
+	machine, noHost := hostOf(r)
 	if err := cmp.Or(err, noHost); err != nil {
 		return "", err
 	}
-	hub, err := machine.JoinNetwork(v.Context(), start.JoinAs{Code: code, As: as})
+	hub, err := machine.JoinNetwork(r.Context(), start.JoinAs{Code: code, As: as})
 	if err != nil {
 		return "", err
 	}
-	return "", applyFromHome(v, hub)
+	return "", applyFromHome(r, hub)
 }
 
-func applyFromHome(v *kit.Request, hub *node.Node) error {
-	if v.Typed("from-home") == "" {
+func applyFromHome(r *kit.Request, hub *node.Node) error {
+	if r.Typed("from-home") == "" {
 		return nil
 	}
-	_, err := api.Call(v.Context(), clientOf(v, hub), computerapi.SetFromHomeRoute,
+	_, err := api.Call(r.Context(), clientOf(r, hub), computerapi.SetFromHomeRoute,
 		computerapi.SetFromHomeRequest{On: true})
 	return err
 }
@@ -219,64 +219,64 @@ func applyFromHome(v *kit.Request, hub *node.Node) error {
 const coopsPerInvitation = 10
 
 // createCode creates an invitation for other co-ops, or for a delegate's computer.
-func createCode(v *kit.Request) (string, error) {
-	hub, err := joinedHub(v)
+func createCode(r *kit.Request) (string, error) {
+	hub, err := joinedHub(r)
 	if err != nil {
 		return "", err
 	}
 	q := peopleapi.InviteRequest{Uses: coopsPerInvitation, Asks: true}
-	if v.Typed("do") == "device" {
+	if r.Typed("do") == "device" {
 		q = peopleapi.InviteRequest{Uses: 1, Device: true}
 	}
-	made, err := api.Call(v.IdempotentContext(), clientOf(v, hub.node), peopleapi.InviteRoute, q)
+	made, err := api.Call(r.IdempotentContext(), clientOf(r, hub.node), peopleapi.InviteRoute, q)
 	if err == nil {
-		v.Result = &handedCode{Text: made.Code, ForDevice: q.Device}
+		r.Result = &handedCode{Text: made.Code, ForDevice: q.Device}
 	}
 	return kit.ShowAgain, err
 }
 
 // admitCoop lets a co-op in as a guest, proposes its membership, and votes for that.
-func admitCoop(visit *kit.Request) (string, error) {
-	hub, err := joinedHub(visit)
+func admitCoop(r *kit.Request) (string, error) {
+	hub, err := joinedHub(r)
 	if err != nil {
 		return "", err
 	}
-	made, err := signInHub(visit, hub, people.Admit{Who: visit.Typed("id"), Sure: visit.Typed("sure") != ""})
+	made, err := signInHub(r, hub, people.Admit{Who: r.Typed("id"), Sure: r.Typed("sure") != ""})
 	if err != nil || made.Admitted == nil {
 		return "", err
 	}
 	var cmd decide.OpenProposal
-	unread := hub.node.Read(visit.Context(), func(v *view.View) {
-		cmd, err = allapi.MembersProposal(api.NewPresenter(v, visit.Speaker()), []string{made.Admitted.ID.String()})
+	unread := hub.node.Read(r.Context(), func(v *view.View) {
+		cmd, err = allapi.MembersProposal(api.NewPresenter(v, r.Speaker()), []string{made.Admitted.ID.String()})
 	})
 	if err := cmp.Or(unread, err); err != nil {
 		return "", err
 	}
-	visit.PostForm.Del(kit.TokenField) // the node accepts it for one command only
-	if made, err = signInHub(visit, hub, cmd); err == nil {
-		_, err = signInHub(visit, hub, decide.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)})
+	r.PostForm.Del(kit.TokenField) // the node accepts it for one command only
+	if made, err = signInHub(r, hub, cmd); err == nil {
+		_, err = signInHub(r, hub, decide.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)})
 	}
 	return "", err
 }
 
-func refuseCoop(v *kit.Request) (string, error) {
-	hub, err := joinedHub(v)
+func refuseCoop(r *kit.Request) (string, error) {
+	hub, err := joinedHub(r)
 	if err == nil {
-		_, err = api.Call(v.Context(), clientOf(v, hub.node), peopleapi.RefuseRoute,
-			peopleapi.RefuseRequest{Who: v.Typed("id")})
+		_, err = api.Call(r.Context(), clientOf(r, hub.node), peopleapi.RefuseRoute,
+			peopleapi.RefuseRequest{Who: r.Typed("id")})
 	}
 	return "", err
 }
 
 // voteOnAdmission casts the co-op's vote in the network. The action's name ends in the option.
-func voteOnAdmission(v *kit.Request) (string, error) {
-	hub, err := joinedHub(v)
+func voteOnAdmission(r *kit.Request) (string, error) {
+	hub, err := joinedHub(r)
 	if err != nil {
 		return "", err
 	}
-	_, err = signInHub(v, hub, decide.Vote{Proposal: v.Typed("id"), Option: strings.TrimPrefix(v.Typed("do"), "vote-")})
+	_, err = signInHub(r, hub, decide.Vote{Proposal: r.Typed("id"), Option: strings.TrimPrefix(r.Typed("do"), "vote-")})
 	if err == nil {
-		v.SetConfirmation(v.Say("Your co-op’s vote was cast."))
+		r.SetConfirmation(r.Say("Your co-op’s vote was cast."))
 	}
 	return "", err
 }

@@ -135,28 +135,28 @@ func showLeaving(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // hubDir returns the data folder of the network that link names, or "".
-func hubDir(v *kit.Request, link network.Link) (dir string) {
-	if machine, err := hostOf(v); err == nil && link.Terms.Name != "" {
+func hubDir(r *kit.Request, link network.Link) (dir string) {
+	if machine, err := hostOf(r); err == nil && link.Terms.Name != "" {
 		dir, _ = machine.Network(link.Terms.Name)
 	}
 	return dir
 }
 
-func proposeTerms(v *kit.Request) (string, error) {
-	fields := command.Values{"code": {v.Typed("membership")}, "amount": {v.Typed("amount")}}
+func proposeTerms(r *kit.Request) (string, error) {
+	fields := command.Values{"code": {r.Typed("membership")}, "amount": {r.Typed("amount")}}
 	for i := range maxDelegateFields {
-		if who := v.Typed(delegateFieldName(i)); who != "" && !slices.Contains(fields["who"], who) {
+		if who := r.Typed(delegateFieldName(i)); who != "" && !slices.Contains(fields["who"], who) {
 			fields["who"] = append(fields["who"], who)
 		}
 	}
 	switch {
-	case v.Typed("amount") == "":
+	case r.Typed("amount") == "":
 		return "", reason.New("outside/no-limit")
 	case fields["who"] == nil:
 		return "", reason.New("outside/delegates", maxDelegateFields)
 	}
-	err := proposeAndSupport(v, fields, checkChanged)
-	if v.URL.Path == setupPath {
+	err := proposeAndSupport(r, fields, checkChanged)
+	if r.URL.Path == setupPath {
 		return "", err
 	}
 	return "/network", err
@@ -175,15 +175,15 @@ func checkChanged(link network.Link, t network.Terms) error {
 	return nil
 }
 
-func proposeLeaving(v *kit.Request) (string, error) {
+func proposeLeaving(r *kit.Request) (string, error) {
 	anyTerms := func(network.Link, network.Terms) error { return nil }
-	return "", proposeAndSupport(v, command.Values{"amount": {"0"}}, anyTerms)
+	return "", proposeAndSupport(r, command.Values{"amount": {"0"}}, anyTerms)
 }
 
 // proposeAndSupport opens a vote on the terms under a title that says what it changes, and votes yes.
-func proposeAndSupport(v *kit.Request, fields command.Values, check func(network.Link, network.Terms) error) error {
+func proposeAndSupport(r *kit.Request, fields command.Values, check func(network.Link, network.Terms) error) error {
 	cmd := decide.OpenProposal{Changes: []command.Change{{Kind: proposal.EffectNetwork, Fields: fields}}}
-	err := v.ReadView(func(at *api.Presenter) error {
+	err := r.ReadView(func(at *api.Presenter) error {
 		terms, err := cmd.Terms(service.NewAuthor(at.View))
 		if err != nil {
 			return err
@@ -195,13 +195,13 @@ func proposeAndSupport(v *kit.Request, fields command.Values, check func(network
 	if err != nil {
 		return err
 	}
-	made, err := v.Do(cmd)
+	made, err := r.Do(cmd)
 	if err != nil {
 		return err
 	}
-	v.PostForm.Del(kit.TokenField) // the node accepts it for one command only
-	if _, err = v.Do(decide.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)}); err == nil {
-		v.SetConfirmation(v.Say("The vote has started, and you voted yes."))
+	r.PostForm.Del(kit.TokenField) // the node accepts it for one command only
+	if _, err = r.Do(decide.Vote{Proposal: made.ID.String(), Option: string(proposal.Yes)}); err == nil {
+		r.SetConfirmation(r.Say("The vote has started, and you voted yes."))
 	}
 	return err
 }

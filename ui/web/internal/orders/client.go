@@ -17,13 +17,13 @@ import (
 )
 
 // signAndWarn is like [kit.Request.SignAndConfirm], and adds the command's warnings to the confirmation.
-func signAndWarn(v *kit.Request, cmd command.Command, done template.HTML, next string) (string, error) {
-	made, err := v.Do(cmd)
+func signAndWarn(r *kit.Request, cmd command.Command, done template.HTML, next string) (string, error) {
+	made, err := r.Do(cmd)
 	for _, warning := range made.Warnings {
-		done += "<br><b>" + kit.Isolated(v.Sentence(warning.Text)) + "</b>"
+		done += "<br><b>" + kit.Isolated(r.Sentence(warning.Text)) + "</b>"
 	}
 	if err == nil {
-		v.SetConfirmation(done)
+		r.SetConfirmation(done)
 	}
 	return next, err
 }
@@ -71,8 +71,8 @@ func showClients(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	return kit.Page{Template: "clients", Title: "Clients", Data: d, Style: "hours"}, err
 }
 
-func offerService(v *kit.Request) (string, error) {
-	return v.Sign(work.OfferService{Listing: v.Typed("listing"), Off: v.Typed("do") == "own"})
+func offerService(r *kit.Request) (string, error) {
+	return r.Sign(work.OfferService{Listing: r.Typed("listing"), Off: r.Typed("do") == "own"})
 }
 
 func showClient(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -106,44 +106,44 @@ func showClientForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "client-form", Title: "New client", Data: d, Style: "hours"}, checkPlanner(pr)
 }
 
-func saveClient(v *kit.Request) (string, error) {
-	if v.PathValue("id") == "" {
-		v.MarkEdited()
+func saveClient(r *kit.Request) (string, error) {
+	if r.PathValue("id") == "" {
+		r.MarkEdited()
 	}
 	cmd := work.SaveClient{
-		Client: cmp.Or(v.PathValue("id"), v.Typed("name")), New: v.PathValue("id") == "", Rate: v.Typed("amount"),
-		Language: v.Edited("invoice-language"), BillingName: v.Edited("billing-name"), Address: v.Edited("address"),
-		TaxNumber: v.Edited("tax-number"), Email: v.Edited("email"), Reference: v.Edited("reference"),
+		Client: cmp.Or(r.PathValue("id"), r.Typed("name")), New: r.PathValue("id") == "", Rate: r.Typed("amount"),
+		Language: r.Edited("invoice-language"), BillingName: r.Edited("billing-name"), Address: r.Edited("address"),
+		TaxNumber: r.Edited("tax-number"), Email: r.Edited("email"), Reference: r.Edited("reference"),
 	}
-	days, err := v.OptionalNumber("days")
-	if v.EditedText("days") != "" {
+	days, err := r.OptionalNumber("days")
+	if r.EditedText("days") != "" {
 		cmd.Days = &days
 	}
 	if err == nil {
-		_, err = v.SignAndConfirm(cmd, v.Say("The client is saved."), "")
+		_, err = r.SignAndConfirm(cmd, r.Say("The client is saved."), "")
 	}
 	if err != nil {
 		return "", err
 	}
-	c, err := kit.Call(v, ordersapi.ClientRoute, api.IDRequest{ID: cmd.Client})
-	if booking := v.Query("booking"); booking != "" {
+	c, err := kit.Call(r, ordersapi.ClientRoute, api.IDRequest{ID: cmd.Client})
+	if booking := r.Query("booking"); booking != "" {
 		return "/jobs/new?" + url.Values{"booking": {booking}, "client": {c.ID.String()}}.Encode(), err
 	}
 	return "/clients/" + c.ID.String(), err
 }
 
-func setClientRate(v *kit.Request) (string, error) {
-	return signAndWarn(v, work.SaveClient{
-		Client: v.PathValue("id"), Rate: v.Typed("amount"), From: v.Typed("from"), DropRate: v.Typed("drop"),
-	}, v.Say("The client is saved."), "")
+func setClientRate(r *kit.Request) (string, error) {
+	return signAndWarn(r, work.SaveClient{
+		Client: r.PathValue("id"), Rate: r.Typed("amount"), From: r.Typed("from"), DropRate: r.Typed("drop"),
+	}, r.Say("The client is saved."), "")
 }
 
-func setClientNotes(v *kit.Request) (string, error) {
-	cmd := work.SetClientNotes{Client: v.PathValue("id"), Text: v.Typed("text")}
-	return v.SignAndConfirm(cmd, v.Say("The client is saved."), "")
+func setClientNotes(r *kit.Request) (string, error) {
+	cmd := work.SetClientNotes{Client: r.PathValue("id"), Text: r.Typed("text")}
+	return r.SignAndConfirm(cmd, r.Say("The client is saved."), "")
 }
 
-func archiveClient(v *kit.Request) (string, error) {
-	cmd := work.SaveClient{Client: v.PathValue("id"), Archived: new(v.Typed("archived") == "true")}
-	return signAndWarn(v, cmd, v.Say("The client is saved."), "")
+func archiveClient(r *kit.Request) (string, error) {
+	cmd := work.SaveClient{Client: r.PathValue("id"), Archived: new(r.Typed("archived") == "true")}
+	return signAndWarn(r, cmd, r.Say("The client is saved."), "")
 }

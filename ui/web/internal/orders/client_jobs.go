@@ -135,25 +135,25 @@ func showJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // editedTimes returns the edited date and times of a job or visit. A new start keeps the end that the form shows.
-func editedTimes(v *kit.Request) (from, until string) {
-	if cmp.Or(v.Edited("start"), v.Edited("end")) != nil {
-		until = v.Typed("end")
+func editedTimes(r *kit.Request) (from, until string) {
+	if cmp.Or(r.Edited("start"), r.Edited("end")) != nil {
+		until = r.Typed("end")
 	}
-	return strings.TrimSpace(v.EditedText("day") + " " + v.EditedText("start")), until
+	return strings.TrimSpace(r.EditedText("day") + " " + r.EditedText("start")), until
 }
 
-func saveJob(v *kit.Request) (string, error) {
-	if v.PathValue("id") == "" {
-		v.MarkEdited()
+func saveJob(r *kit.Request) (string, error) {
+	if r.PathValue("id") == "" {
+		r.MarkEdited()
 	}
 	cmd := work.PlanJob{
-		Job: v.PathValue("id"), Client: v.EditedText("client"), Title: v.EditedText("title"), Last: v.Edited("last"),
-		Booking: v.Query("booking"), Workers: v.EditedOptions("workers"), Since: v.EditedText("since"),
+		Job: r.PathValue("id"), Client: r.EditedText("client"), Title: r.EditedText("title"), Last: r.Edited("last"),
+		Booking: r.Query("booking"), Workers: r.EditedOptions("workers"), Since: r.EditedText("since"),
 	}
-	cmd.From, cmd.Until = editedTimes(v)
-	if cmp.Or(v.Edited("day"), v.Edited("every")) != nil || v.EditedOptions("on") != nil { // these form one pattern
-		if cmd.Weekdays, cmd.Monthly = v.PostForm["on"], v.Typed("every") == "monthly"; !cmd.Monthly {
-			every, err := v.OptionalNumber("every")
+	cmd.From, cmd.Until = editedTimes(r)
+	if cmp.Or(r.Edited("day"), r.Edited("every")) != nil || r.EditedOptions("on") != nil { // these form one pattern
+		if cmd.Weekdays, cmd.Monthly = r.PostForm["on"], r.Typed("every") == "monthly"; !cmd.Monthly {
+			every, err := r.OptionalNumber("every")
 			if err != nil {
 				return "", err
 			}
@@ -162,9 +162,9 @@ func saveJob(v *kit.Request) (string, error) {
 	}
 	next := ""
 	if cmd.Job == "" {
-		next = weekPath + "?day=" + template.URLQueryEscaper(v.Typed("day"))
+		next = weekPath + "?day=" + template.URLQueryEscaper(r.Typed("day"))
 	}
-	return signAndWarn(v, cmd, v.Say("The job is saved."), next)
+	return signAndWarn(r, cmd, r.Say("The job is saved."), next)
 }
 
 // visitPage is one visit, with what its workers need to know and the forms for them and for planners.
@@ -208,32 +208,32 @@ func showVisit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // postedVisit returns the visit that the address or the form names.
-func postedVisit(v *kit.Request) work.JobVisit {
+func postedVisit(r *kit.Request) work.JobVisit {
 	return work.JobVisit{
-		Job: cmp.Or(v.PathValue("id"), v.Typed("job")), Date: cmp.Or(v.PathValue("day"), v.Typed("date")),
+		Job: cmp.Or(r.PathValue("id"), r.Typed("job")), Date: cmp.Or(r.PathValue("day"), r.Typed("date")),
 	}
 }
 
-func recordVisit(v *kit.Request) (string, error) {
+func recordVisit(r *kit.Request) (string, error) {
 	cmd := work.RecordVisit{
-		JobVisit: postedVisit(v), Hours: v.Typed("hours"), Who: v.Typed("who"), Note: v.Typed("note"),
+		JobVisit: postedVisit(r), Hours: r.Typed("hours"), Who: r.Typed("who"), Note: r.Typed("note"),
 	}
-	return signAndWarn(v, cmd, v.Say("The hours are saved."), "")
+	return signAndWarn(r, cmd, r.Say("The hours are saved."), "")
 }
 
-func changeVisit(v *kit.Request) (string, error) {
-	cmd := work.ChangeVisit{JobVisit: postedVisit(v)}
-	if cmd.From, cmd.Until = editedTimes(v); cmd.From+cmd.Until == "" {
-		v.MarkEdited() // saving the same workers answers a refusal
+func changeVisit(r *kit.Request) (string, error) {
+	cmd := work.ChangeVisit{JobVisit: postedVisit(r)}
+	if cmd.From, cmd.Until = editedTimes(r); cmd.From+cmd.Until == "" {
+		r.MarkEdited() // saving the same workers answers a refusal
 	}
-	cmd.Workers = v.EditedOptions("workers")
-	return signAndWarn(v, cmd, v.Say("The visit is saved."), "")
+	cmd.Workers = r.EditedOptions("workers")
+	return signAndWarn(r, cmd, r.Say("The visit is saved."), "")
 }
 
-func cancelVisit(v *kit.Request) (string, error) {
-	return v.Sign(work.ChangeVisit{JobVisit: postedVisit(v), Cancelled: new(v.Typed("undo") == "")})
+func cancelVisit(r *kit.Request) (string, error) {
+	return r.Sign(work.ChangeVisit{JobVisit: postedVisit(r), Cancelled: new(r.Typed("undo") == "")})
 }
 
-func declineVisit(v *kit.Request) (string, error) {
-	return v.Sign(work.DeclineVisit{JobVisit: postedVisit(v), Undo: v.Typed("undo") != ""})
+func declineVisit(r *kit.Request) (string, error) {
+	return r.Sign(work.DeclineVisit{JobVisit: postedVisit(r), Undo: r.Typed("undo") != ""})
 }

@@ -29,9 +29,9 @@ func showProbation(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "probation", Title: "Probation", Data: d, Style: "hours"}, nil
 }
 
-func proposeProbation(v *kit.Request) (string, error) {
+func proposeProbation(r *kit.Request) (string, error) {
 	cmd := people.ProposeProbation{
-		Who: v.Typed("who"), Title: v.Typed("title"), Class: v.Typed("class"), End: v.Typed("class") == "",
+		Who: r.Typed("who"), Title: r.Typed("title"), Class: r.Typed("class"), End: r.Typed("class") == "",
 	}
-	return v.Propose(cmd, "")
+	return r.Propose(cmd, "")
 }

@@ -154,28 +154,28 @@ func showHoursEntry(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "hours-entry", Title: "Hours worked", Data: d, Style: "hours"}, err
 }
 
-func addHours(v *kit.Request) (string, error) {
-	cmd := work.AddHours{Hours: v.Typed("hours"), Day: v.Typed("day"), Who: v.Typed("who"), Note: v.Typed("note")}
-	cmd.Client, cmd.Kind, cmd.Until = v.Typed("client"), v.Typed("kind"), v.Typed("until")
-	cmd.BilledAs = v.Typed("billed_as")
-	return signAndWarn(v, cmd, v.Say("The hours are saved."), HoursPath)
+func addHours(r *kit.Request) (string, error) {
+	cmd := work.AddHours{Hours: r.Typed("hours"), Day: r.Typed("day"), Who: r.Typed("who"), Note: r.Typed("note")}
+	cmd.Client, cmd.Kind, cmd.Until = r.Typed("client"), r.Typed("kind"), r.Typed("until")
+	cmd.BilledAs = r.Typed("billed_as")
+	return signAndWarn(r, cmd, r.Say("The hours are saved."), HoursPath)
 }
 
-func addShiftHours(v *kit.Request) (string, error) {
-	return signAndWarn(v, work.AddShiftHours{}, v.Say("The hours are saved."), HoursPath)
+func addShiftHours(r *kit.Request) (string, error) {
+	return signAndWarn(r, work.AddShiftHours{}, r.Say("The hours are saved."), HoursPath)
 }
 
-func correctHours(v *kit.Request) (string, error) {
-	return signAndWarn(v, work.CorrectHours{
-		Entry: v.Typed("entry"), Hours: v.Typed("hours"), Day: v.Typed("day"), Note: new(v.Typed("note")),
-		Client: v.Edited("client"), Kind: v.Typed("kind"), BilledAs: v.Edited("billed_as"),
-	}, v.Say("The hours are saved."), v.URL.Path)
+func correctHours(r *kit.Request) (string, error) {
+	return signAndWarn(r, work.CorrectHours{
+		Entry: r.Typed("entry"), Hours: r.Typed("hours"), Day: r.Typed("day"), Note: new(r.Typed("note")),
+		Client: r.Edited("client"), Kind: r.Typed("kind"), BilledAs: r.Edited("billed_as"),
+	}, r.Say("The hours are saved."), r.URL.Path)
 }
 
 // reviewHours confirms or declines the versions that the page showed.
-func reviewHours(v *kit.Request) (string, error) {
-	return v.Sign(work.ReviewHours{
-		Entries: v.PostForm["entry"], Decline: v.Typed("do") == "decline", Note: v.Typed("reason"),
+func reviewHours(r *kit.Request) (string, error) {
+	return r.Sign(work.ReviewHours{
+		Entries: r.PostForm["entry"], Decline: r.Typed("do") == "decline", Note: r.Typed("reason"),
 	})
 }
 

@@ -113,30 +113,30 @@ func showOrderForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 	return kit.Page{Template: "order-new", Title: "Open an order", Data: d, Style: orderStyle}, err
 }
 
-func openOrder(v *kit.Request) (string, error) {
-	cmd := orders.OpenOrder{Title: v.Typed("title"), Note: v.Typed("note"), Categories: v.PostForm["category"],
-		Fund: v.Typed("fund"), Minimum: v.Typed("minimum"), Markup: v.Typed("markup"), Closes: v.Typed("closes"),
-		Pickup: v.Typed("pickup"), Repeat: v.Typed("repeat") != "", Series: v.Typed("series")}
+func openOrder(r *kit.Request) (string, error) {
+	cmd := orders.OpenOrder{Title: r.Typed("title"), Note: r.Typed("note"), Categories: r.PostForm["category"],
+		Fund: r.Typed("fund"), Minimum: r.Typed("minimum"), Markup: r.Typed("markup"), Closes: r.Typed("closes"),
+		Pickup: r.Typed("pickup"), Repeat: r.Typed("repeat") != "", Series: r.Typed("series")}
 	if cmd.Repeat {
-		cmd.Every, cmd.ByPickup = v.Typed("every"), true
-	} else if cmd.Title != "" && v.Edited("title") == nil { // the supplier's name would not tell its orders apart
-		cmd.Title += ", " + v.FormatShortDay(v.Server.Now())
+		cmd.Every, cmd.ByPickup = r.Typed("every"), true
+	} else if cmd.Title != "" && r.Edited("title") == nil { // the supplier's name would not tell its orders apart
+		cmd.Title += ", " + r.FormatShortDay(r.Server.Now())
 	}
-	cmd.Supplier = v.Typed("supplier")
-	made, err := v.Do(cmd)
+	cmd.Supplier = r.Typed("supplier")
+	made, err := r.Do(cmd)
 	if err != nil {
 		return "", err
 	}
-	v.SetConfirmation(v.Say("The order is open. Members can now fill their baskets."))
+	r.SetConfirmation(r.Say("The order is open. Members can now fill their baskets."))
 	return "/orders/" + append(made.IDs, made.ID)[0].String(), nil // further records continue the article list
 }
 
 // orderPath returns the page of the order that a request is about.
-func orderPath(v *kit.Request) string { return "/orders/" + v.PathValue("id") }
+func orderPath(r *kit.Request) string { return "/orders/" + r.PathValue("id") }
 
 // changeOrder executes a command, confirms it, and leads to the order's page.
-func changeOrder(v *kit.Request, cmd command.Command, done template.HTML) (string, error) {
-	return v.SignAndConfirm(cmd, done, orderPath(v))
+func changeOrder(r *kit.Request, cmd command.Command, done template.HTML) (string, error) {
+	return r.SignAndConfirm(cmd, done, orderPath(r))
 }
 
 func showOrder(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -166,12 +166,12 @@ func showOrder(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // dropSuspended keeps withdrawn articles from returning to the user's basket.
-func dropSuspended(v *kit.Request) (string, error) {
-	cmd := orders.FillBasket{Order: v.PathValue("id"), Add: true}
-	for _, code := range v.PostForm["code"] {
+func dropSuspended(r *kit.Request) (string, error) {
+	cmd := orders.FillBasket{Order: r.PathValue("id"), Add: true}
+	for _, code := range r.PostForm["code"] {
 		cmd.Lines = append(cmd.Lines, orders.BasketLine{Code: code})
 	}
-	return changeOrder(v, cmd, v.Say("These articles will not return to your basket."))
+	return changeOrder(r, cmd, r.Say("These articles will not return to your basket."))
 }
 
 // orderListsPage shows one list of an order for printing.

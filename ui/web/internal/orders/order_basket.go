@@ -120,24 +120,24 @@ func newBasketPage(pr *api.Presenter, r *kit.Request, all ordersapi.OrderRespons
 }
 
 // articleHeading returns the heading under which an article is listed.
-func articleHeading(v *kit.Request, a ordersapi.OrderArticle, categories []string) template.HTML {
+func articleHeading(r *kit.Request, a ordersapi.OrderArticle, categories []string) template.HTML {
 	switch {
 	case a.Recent:
-		return v.Say("You ordered these last time")
+		return r.Say("You ordered these last time")
 	case a.Category != "":
 		return kit.Isolated(a.Category)
 	case len(categories) > 0:
-		return v.Say("Other articles")
+		return r.Say("Other articles")
 	}
-	return v.Say("Articles")
+	return r.Say("Articles")
 }
 
 // articleSelection reads the selection from the button that was pressed. A search starts on its first page, and among
 // all articles. Without a button, the page shows the user's basket if they have one.
-func articleSelection(v *kit.Request, hasBasket bool) ordersapi.ArticlesRequest {
-	form := v.URL.Query()
-	if v.PostForm.Has("view") {
-		form = v.PostForm
+func articleSelection(r *kit.Request, hasBasket bool) ordersapi.ArticlesRequest {
+	form := r.URL.Query()
+	if r.PostForm.Has("view") {
+		form = r.PostForm
 	}
 	q := ordersapi.ArticlesRequest{Search: strings.TrimSpace(form.Get("q")), Category: form.Get("category")}
 	view, page, _ := strings.Cut(cmp.Or(form.Get("go"), form.Get("view")), ":")
@@ -191,21 +191,21 @@ func renewalDigest(pr *api.Presenter, o order.Order) string {
 	return ""
 }
 
-func saveBasket(v *kit.Request) (string, error) {
-	touched := postedTouchedLines(v)
-	cmd, unchanged := touched.command(v.PathValue("id"), v.Typed("renew") != ""), false
+func saveBasket(r *kit.Request) (string, error) {
+	touched := postedTouchedLines(r)
+	cmd, unchanged := touched.command(r.PathValue("id"), r.Typed("renew") != ""), false
 	var key string
-	err := v.ReadView(func(at *api.Presenter) error {
+	err := r.ReadView(func(at *api.Presenter) error {
 		o, err := orders.FindOrder(at.State, cmd.Order)
 		key = unsavedKey(at, o)
 		if err != nil || o.Status != order.Open {
 			return err
 		}
-		waiting, err := checkUnsentLines(at, v, o)
+		waiting, err := checkUnsentLines(at, r, o)
 		if err != nil {
 			return err
 		}
-		if now := renewalDigest(at, o); (cmd.Renew && now != "" && now != v.Typed("renew")) ||
+		if now := renewalDigest(at, o); (cmd.Renew && now != "" && now != r.Typed("renew")) ||
 			touched.areOutdated(at, o) {
 			return reason.New(codePricesChanged)
 		} else if now == "" {
@@ -216,72 +216,72 @@ func saveBasket(v *kit.Request) (string, error) {
 		if err != nil {
 			return err
 		}
-		return confirmDoubts(v, draft.Doubts())
+		return confirmDoubts(r, draft.Doubts())
 	})
 	if err != nil {
 		return "", err
 	}
 	kept := false
 	if unchanged {
-		err = v.DiscardRefused()
+		err = r.DiscardRefused()
 	} else {
-		kept, err = v.DoOrKeep(cmd)
+		kept, err = r.DoOrKeep(cmd)
 	}
 	if err != nil {
 		return "", err
 	}
-	v.Server.Unsaved.Delete(key)
+	r.Server.Unsaved.Delete(key)
 	if !kept {
-		v.SetConfirmation(v.Say("Your basket is saved. You can change it until the order closes."))
+		r.SetConfirmation(r.Say("Your basket is saved. You can change it until the order closes."))
 	}
-	return orderPath(v), nil
+	return orderPath(r), nil
 }
 
 // confirmDoubts fails with the first doubt about a quantity, unless the form confirms exactly these. It leaves the
 // value for that confirmation as the action's result.
-func confirmDoubts(v *kit.Request, doubts []*reason.Reason) error {
+func confirmDoubts(r *kit.Request, doubts []*reason.Reason) error {
 	digest := digestOf(doubts)
-	if len(doubts) == 0 || v.Typed("sure") == digest {
+	if len(doubts) == 0 || r.Typed("sure") == digest {
 		return nil
 	}
-	v.Result = digest
+	r.Result = digest
 	return doubts[0]
 }
 
-func repeatBasket(v *kit.Request) (string, error) {
-	cmd := orders.RepeatBasket{Order: v.PathValue("id"), Stop: v.Typed("stop") != ""}
+func repeatBasket(r *kit.Request) (string, error) {
+	cmd := orders.RepeatBasket{Order: r.PathValue("id"), Stop: r.Typed("stop") != ""}
 	if cmd.Stop {
-		return changeOrder(v, cmd, v.Say("Your standing order is stopped."))
+		return changeOrder(r, cmd, r.Say("Your standing order is stopped."))
 	}
-	orders, err := v.OptionalNumber("orders")
+	orders, err := r.OptionalNumber("orders")
 	if err != nil {
 		return "", err
 	}
-	cmd.Orders, cmd.Max = uint32(orders), v.Typed("max")
-	if orders == 0 && v.Typed("orders") != "" {
+	cmd.Orders, cmd.Max = uint32(orders), r.Typed("max")
+	if orders == 0 && r.Typed("orders") != "" {
 		return "", reason.New("order/standing-orders", order.MaxStandingOrders)
 	}
-	return changeOrder(v, cmd,
-		v.Say("Your standing order is saved.")+" "+v.Say("It fills the orders that open from now on."))
+	return changeOrder(r, cmd,
+		r.Say("Your standing order is saved.")+" "+r.Say("It fills the orders that open from now on."))
 }
 
-func placeStanding(v *kit.Request) (string, error) {
-	cmd := orders.RepeatBasket{Order: v.PathValue("id"), Now: true}
-	return changeOrder(v, cmd, v.Say("Your basket is saved. You can change it until the order closes."))
+func placeStanding(r *kit.Request) (string, error) {
+	cmd := orders.RepeatBasket{Order: r.PathValue("id"), Now: true}
+	return changeOrder(r, cmd, r.Say("Your basket is saved. You can change it until the order closes."))
 }
 
-func releaseBasket(v *kit.Request) (string, error) {
-	return changeOrder(v, orders.ReleaseBasket{Order: v.PathValue("id")}, v.Say("Your reservation is released."))
+func releaseBasket(r *kit.Request) (string, error) {
+	return changeOrder(r, orders.ReleaseBasket{Order: r.PathValue("id")}, r.Say("Your reservation is released."))
 }
 
-func pauseStanding(v *kit.Request) (string, error) {
-	if v.Typed("back") == "" {
+func pauseStanding(r *kit.Request) (string, error) {
+	if r.Typed("back") == "" {
 		return "", reason.New("order/pause-day", "")
 	}
-	cmd := orders.PauseStanding{Order: v.PathValue("id"), Until: v.Typed("back")}
-	return changeOrder(v, cmd, v.Say("Your standing order is paused."))
+	cmd := orders.PauseStanding{Order: r.PathValue("id"), Until: r.Typed("back")}
+	return changeOrder(r, cmd, r.Say("Your standing order is paused."))
 }
 
-func resumeStanding(v *kit.Request) (string, error) {
-	return changeOrder(v, orders.PauseStanding{Order: v.PathValue("id")}, v.Say("Your standing order is saved."))
+func resumeStanding(r *kit.Request) (string, error) {
+	return changeOrder(r, orders.PauseStanding{Order: r.PathValue("id")}, r.Say("Your standing order is saved."))
 }

@@ -37,13 +37,13 @@ func (l lineFields) was(offer string) string {
 }
 
 // savedFields returns the fields of an article as the user last saved them.
-func savedFields(v *kit.Request, a ordersapi.OrderArticle) (l lineFields) {
+func savedFields(r *kit.Request, a ordersapi.OrderArticle) (l lineFields) {
 	if a.Mine == nil {
 		return l
 	}
-	l.Want, l.Extra = v.FormatInputUnlessZero(a.Mine.Count), v.FormatInputUnlessZero(a.Mine.Tolerance)
+	l.Want, l.Extra = r.FormatInputUnlessZero(a.Mine.Count), r.FormatInputUnlessZero(a.Mine.Tolerance)
 	if a.Mine.MaxPrice != "" {
-		l.Highest = v.FormatInput(a.Mine.MaxPrice)
+		l.Highest = r.FormatInput(a.Mine.MaxPrice)
 	}
 	return l
 }
@@ -57,18 +57,18 @@ type touchedLine struct {
 // touchedLines holds the touched lines by article code.
 type touchedLines map[string]touchedLine
 
-func postedLine(v *kit.Request, code string) touchedLine {
-	l := touchedLine{lineFields: lineFields{v.Typed(countField + code), v.Typed(toleranceField + code),
-		v.Typed(maxPriceField + code)}}
-	l.offer, l.saved, _ = strings.Cut(v.Typed(wasField+code), "|")
+func postedLine(r *kit.Request, code string) touchedLine {
+	l := touchedLine{lineFields: lineFields{r.Typed(countField + code), r.Typed(toleranceField + code),
+		r.Typed(maxPriceField + code)}}
+	l.offer, l.saved, _ = strings.Cut(r.Typed(wasField+code), "|")
 	return l
 }
 
-func postedTouchedLines(v *kit.Request) touchedLines {
+func postedTouchedLines(r *kit.Request) touchedLines {
 	touched := touchedLines{}
-	for name := range v.PostForm {
+	for name := range r.PostForm {
 		if code, ok := strings.CutPrefix(name, countField); ok {
-			if l := postedLine(v, code); l.was("") != "|"+cmp.Or(l.saved, "||") {
+			if l := postedLine(r, code); l.was("") != "|"+cmp.Or(l.saved, "||") {
 				touched[code] = l
 			}
 		}
@@ -77,13 +77,13 @@ func postedTouchedLines(v *kit.Request) touchedLines {
 }
 
 // applyStep carries out a plus or minus button that was pressed without JavaScript, and returns its article's code.
-func applyStep(v *kit.Request, at *api.Presenter, o order.Order, touched touchedLines) string {
-	code, steps := v.Typed("more"), int64(1)
+func applyStep(r *kit.Request, at *api.Presenter, o order.Order, touched touchedLines) string {
+	code, steps := r.Typed("more"), int64(1)
 	if code == "" {
-		code, steps = v.Typed("less"), -1
+		code, steps = r.Typed("less"), -1
 	}
 	a, ok := orders.OfferedArticle(at.State, o, code)
-	l := postedLine(v, code)
+	l := postedLine(r, code)
 	n, err := orders.ReadQuantity(a, l.Want)
 	if !ok || err != nil {
 		return "" // the page reports the quantity
@@ -96,7 +96,7 @@ func applyStep(v *kit.Request, at *api.Presenter, o order.Order, touched touched
 	if a.Weighed() {
 		quantity = kit.TrimDecimals(ledger.FormatAmount(n, member.Unit{Scale: 3}))
 	}
-	l.Want = v.FormatInputUnlessZero(quantity)
+	l.Want = r.FormatInputUnlessZero(quantity)
 	if n == 0 {
 		l.Extra = ""
 	}

@@ -44,14 +44,14 @@ func hasUnsaved(pr *api.Presenter, r *kit.Request, o order.Order) bool {
 	return ok && o.Status == order.Open
 }
 
-func discardBasket(v *kit.Request) (string, error) {
-	next, err := kit.DiscardUnsent(v)
+func discardBasket(r *kit.Request) (string, error) {
+	next, err := kit.DiscardUnsent(r)
 	if err != nil {
 		return "", err
 	}
-	return cmp.Or(next, orderPath(v)), v.ReadView(func(at *api.Presenter) error {
-		o, err := orders.FindOrder(at.State, v.PathValue("id"))
-		v.Server.Unsaved.Delete(unsavedKey(at, o))
+	return cmp.Or(next, orderPath(r)), r.ReadView(func(at *api.Presenter) error {
+		o, err := orders.FindOrder(at.State, r.PathValue("id"))
+		r.Server.Unsaved.Delete(unsavedKey(at, o))
 		return err
 	})
 }

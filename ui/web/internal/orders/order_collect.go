@@ -57,30 +57,30 @@ func ticksOf(pr *api.Presenter, ids ...record.ID) map[record.ID]*tick {
 }
 
 // collectGoods sets or removes a tick, and returns to its place on the list.
-func collectGoods(v *kit.Request) (string, error) {
-	list := v.PostForm["order"]
-	cmd := orders.CollectOrder{Order: v.Typed("order"), Also: slices.Clone(list[min(1, len(list)):]),
-		Who: []string{v.Typed("who")}, Undo: v.Typed("undo") != ""}
-	err := v.ReadView(func(at *api.Presenter) error {
+func collectGoods(r *kit.Request) (string, error) {
+	list := r.PostForm["order"]
+	cmd := orders.CollectOrder{Order: r.Typed("order"), Also: slices.Clone(list[min(1, len(list)):]),
+		Who: []string{r.Typed("who")}, Undo: r.Typed("undo") != ""}
+	err := r.ReadView(func(at *api.Presenter) error {
 		ids := make([]record.ID, min(len(list), order.MaxActive))
 		for i := range ids {
 			ids[i], _ = record.ParseID(list[i]) // the command reports a wrong one
 		}
 		who, _ := record.ParseID(cmd.Who[0])
-		if t := ticksOf(at, ids...)[who]; t != nil && !cmd.Undo && t.Seen != v.Typed("seen") {
+		if t := ticksOf(at, ids...)[who]; t != nil && !cmd.Undo && t.Seen != r.Typed("seen") {
 			return reason.New("order/portions-changed", who)
 		}
 		return nil
 	})
 	if err == nil && cmd.Undo {
-		return undoTick(v, cmd, v.URL.RequestURI())
+		return undoTick(r, cmd, r.URL.RequestURI())
 	} else if err == nil {
-		_, err = v.Do(cmd)
+		_, err = r.Do(cmd)
 	}
-	return v.URL.RequestURI() + "#for-" + url.QueryEscape(cmd.Who[0]), err
+	return r.URL.RequestURI() + "#for-" + url.QueryEscape(cmd.Who[0]), err
 }
 
 // undoTick removes a tick, and says which portions that has changed.
-func undoTick(v *kit.Request, cmd orders.CollectOrder, next string) (string, error) {
-	return signAndWarn(v, cmd, v.Say("Their goods no longer count as collected."), next)
+func undoTick(r *kit.Request, cmd orders.CollectOrder, next string) (string, error) {
+	return signAndWarn(r, cmd, r.Say("Their goods no longer count as collected."), next)
 }

@@ -35,23 +35,23 @@ func showCases(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // setCases also posts the empty fields that had a number, which returns them to what the baskets fill.
-func setCases(v *kit.Request) (string, error) {
-	cmd := orders.SetOrderCases{Order: v.PathValue("id")}
-	for _, f := range v.PostedFields() {
-		if code, ok := strings.CutPrefix(f.Name, "c:"); ok && v.Typed(f.Name) != v.Typed("had:"+code) {
-			if v.Typed("loose:"+code) != "" && isBareWeight(f.Value) {
+func setCases(r *kit.Request) (string, error) {
+	cmd := orders.SetOrderCases{Order: r.PathValue("id")}
+	for _, f := range r.PostedFields() {
+		if code, ok := strings.CutPrefix(f.Name, "c:"); ok && r.Typed(f.Name) != r.Typed("had:"+code) {
+			if r.Typed("loose:"+code) != "" && isBareWeight(f.Value) {
 				f.Value += " kg"
 			}
 			cmd.Cases = append(cmd.Cases, orders.ArticleCases{Code: code, Cases: f.Value})
 		}
 	}
-	if v.Typed("article") == "" && v.Typed("cases") != "" {
-		return "", reason.New("order/quantity-alone", v.Typed("cases"))
+	if r.Typed("article") == "" && r.Typed("cases") != "" {
+		return "", reason.New("order/quantity-alone", r.Typed("cases"))
 	}
-	if v.Typed("article") != "" {
-		cmd.Cases = append(cmd.Cases, orders.ArticleCases{Code: v.Typed("article"), Cases: v.Typed("cases")})
+	if r.Typed("article") != "" {
+		cmd.Cases = append(cmd.Cases, orders.ArticleCases{Code: r.Typed("article"), Cases: r.Typed("cases")})
 	}
-	return changeOrder(v, cmd, v.Say("The cases are saved. Send the supplier the new order."))
+	return changeOrder(r, cmd, r.Say("The cases are saved. Send the supplier the new order."))
 }
 
 // isBareWeight reports whether typed is a number of kilograms without its unit.
@@ -116,13 +116,13 @@ func basketOwner(pr *api.Presenter, o ordersapi.OrderResponse, id string) string
 }
 
 // enterBasket stays on the basket, which then shows whether the cases cover it.
-func enterBasket(v *kit.Request) (string, error) {
-	cmd := orders.EnterBasket{Order: v.PathValue("id"), Who: v.FormValue("who")}
-	for _, f := range v.FilledFields("n:") {
+func enterBasket(r *kit.Request) (string, error) {
+	cmd := orders.EnterBasket{Order: r.PathValue("id"), Who: r.FormValue("who")}
+	for _, f := range r.FilledFields("n:") {
 		cmd.Lines = append(cmd.Lines, orders.EnteredLine{Code: f.Name, Count: f.Value})
 	}
 	for i := range newBasketRows {
-		l := orders.EnteredLine{Code: v.Typed("article-" + strconv.Itoa(i)), Count: v.Typed("count-" + strconv.Itoa(i))}
+		l := orders.EnteredLine{Code: r.Typed("article-" + strconv.Itoa(i)), Count: r.Typed("count-" + strconv.Itoa(i))}
 		if l.Code == "" && l.Count != "" {
 			return "", reason.New("order/quantity-alone", l.Count)
 		}
@@ -130,11 +130,11 @@ func enterBasket(v *kit.Request) (string, error) {
 			cmd.Lines = append(cmd.Lines, l)
 		}
 	}
-	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
+	if err := r.ReadView(func(at *api.Presenter) error { return confirmDoubts(r, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(cmd, v.Say("The basket is saved. Check whether you need to order more."),
-		orderPath(v)+"/baskets?who="+url.QueryEscape(cmd.Who))
+	return r.SignAndConfirm(cmd, r.Say("The basket is saved. Check whether you need to order more."),
+		orderPath(r)+"/baskets?who="+url.QueryEscape(cmd.Who))
 }
 
 // handOutPage is the choice of an article, and then the form for its portions.
@@ -168,12 +168,12 @@ func showHandOut(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		Style: orderStyle}, err
 }
 
-func handOut(v *kit.Request) (string, error) {
-	cmd, code := orders.HandOut{Order: v.PathValue("id")}, v.FormValue("article")
-	for _, f := range v.FilledFields("g:") {
+func handOut(r *kit.Request) (string, error) {
+	cmd, code := orders.HandOut{Order: r.PathValue("id")}, r.FormValue("article")
+	for _, f := range r.FilledFields("g:") {
 		cmd.Portions = append(cmd.Portions, orders.HandedPortion{Code: code, Who: f.Name, Quantity: f.Value})
 	}
-	switch who, count := v.Typed("who"), v.Typed("count"); {
+	switch who, count := r.Typed("who"), r.Typed("count"); {
 	case who != "" && count != "":
 		cmd.Portions = append(cmd.Portions, orders.HandedPortion{Code: code, Who: who, Quantity: count})
 	case who != "":
@@ -181,8 +181,8 @@ func handOut(v *kit.Request) (string, error) {
 	case count != "":
 		return "", reason.New("order/whose-portion", count)
 	}
-	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
+	if err := r.ReadView(func(at *api.Presenter) error { return confirmDoubts(r, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(cmd, v.Say("The portions are saved."), orderPath(v)+"/hand-out")
+	return r.SignAndConfirm(cmd, r.Say("The portions are saved."), orderPath(r)+"/hand-out")
 }

@@ -55,44 +55,44 @@ func showOrderArticles(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 }
 
 // postedArticle reads the form for an article. Fields that the form does not have stay as they are.
-func postedArticle(v *kit.Request) orders.ArticleCorrection {
-	return orders.ArticleCorrection{Name: v.Edited("name"), Measure: v.Edited("measure"),
-		Category: v.Edited("category"),
-		Note:     v.Edited("note"), Net: v.Edited("net"), Deposit: v.Edited("deposit"), Tax: v.Edited("tax"),
-		Case: v.Edited("case"), Step: v.Edited("step"), Weighed: new(v.Typed("per") == "kg"),
-		WithTax: v.Typed("with-tax") != ""}
+func postedArticle(r *kit.Request) orders.ArticleCorrection {
+	return orders.ArticleCorrection{Name: r.Edited("name"), Measure: r.Edited("measure"),
+		Category: r.Edited("category"),
+		Note:     r.Edited("note"), Net: r.Edited("net"), Deposit: r.Edited("deposit"), Tax: r.Edited("tax"),
+		Case: r.Edited("case"), Step: r.Edited("step"), Weighed: new(r.Typed("per") == "kg"),
+		WithTax: r.Typed("with-tax") != ""}
 }
 
-func amendmentOf(v *kit.Request, c orders.ArticleCorrection) orders.AmendOrder {
-	return orders.AmendOrder{Order: v.PathValue("id"), Articles: []orders.ArticleCorrection{c}}
+func amendmentOf(r *kit.Request, c orders.ArticleCorrection) orders.AmendOrder {
+	return orders.AmendOrder{Order: r.PathValue("id"), Articles: []orders.ArticleCorrection{c}}
 }
 
-func addOrderArticle(v *kit.Request) (string, error) {
-	c := postedArticle(v)
-	if c.Code, c.New, c.Arrived = v.Typed("code"), true, v.Typed("arrived"); c.Arrived != "" {
-		return addToDelivery(v, c)
+func addOrderArticle(r *kit.Request) (string, error) {
+	c := postedArticle(r)
+	if c.Code, c.New, c.Arrived = r.Typed("code"), true, r.Typed("arrived"); c.Arrived != "" {
+		return addToDelivery(r, c)
 	}
-	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is added to this order."),
-		orderPath(v)+"/articles?q="+url.QueryEscape(v.Typed("name")))
+	return r.SignAndConfirm(amendmentOf(r, c), r.Say("The article is added to this order."),
+		orderPath(r)+"/articles?q="+url.QueryEscape(r.Typed("name")))
 }
 
-func addSubstitute(v *kit.Request) (string, error) {
-	return addToDelivery(v, orders.ArticleCorrection{Code: v.Typed("other"), Arrived: v.Typed("count")})
+func addSubstitute(r *kit.Request) (string, error) {
+	return addToDelivery(r, orders.ArticleCorrection{Code: r.Typed("other"), Arrived: r.Typed("count")})
 }
 
-func addToDelivery(v *kit.Request, c orders.ArticleCorrection) (string, error) {
-	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is added to the delivery. Now hand it out."),
-		orderPath(v)+"/hand-out")
+func addToDelivery(r *kit.Request, c orders.ArticleCorrection) (string, error) {
+	return r.SignAndConfirm(amendmentOf(r, c), r.Say("The article is added to the delivery. Now hand it out."),
+		orderPath(r)+"/hand-out")
 }
 
-func correctOrderArticle(v *kit.Request) (string, error) {
-	c := postedArticle(v)
-	c.Code = v.Query("article")
-	return v.SignAndConfirm(amendmentOf(v, c), v.Say("The article is corrected in this order."),
-		orderPath(v)+"/articles")
+func correctOrderArticle(r *kit.Request) (string, error) {
+	c := postedArticle(r)
+	c.Code = r.Query("article")
+	return r.SignAndConfirm(amendmentOf(r, c), r.Say("The article is corrected in this order."),
+		orderPath(r)+"/articles")
 }
 
-func withdrawOrderArticle(v *kit.Request) (string, error) {
-	cmd := orders.AmendOrder{Order: v.PathValue("id"), Withdraw: []string{v.Query("article")}}
-	return v.SignAndConfirm(cmd, v.Say("The article is withdrawn."), orderPath(v)+"/articles")
+func withdrawOrderArticle(r *kit.Request) (string, error) {
+	cmd := orders.AmendOrder{Order: r.PathValue("id"), Withdraw: []string{r.Query("article")}}
+	return r.SignAndConfirm(cmd, r.Say("The article is withdrawn."), orderPath(r)+"/articles")
 }

@@ -34,22 +34,22 @@ type adjustPage struct {
 	Posted  []kit.Field                          // what the review passes on
 }
 
-func adjustmentOf(v *kit.Request) (orders.AdjustOrder, error) {
-	seen, err := v.OptionalNumber("seen")
-	cmd := orders.AdjustOrder{Order: v.PathValue("id"), Reason: v.Typed("reason"), Seen: new(uint32(seen))}
-	for _, f := range v.FilledFields(refundField) {
+func adjustmentOf(r *kit.Request) (orders.AdjustOrder, error) {
+	seen, err := r.OptionalNumber("seen")
+	cmd := orders.AdjustOrder{Order: r.PathValue("id"), Reason: r.Typed("reason"), Seen: new(uint32(seen))}
+	for _, f := range r.FilledFields(refundField) {
 		cmd.Refunds = append(cmd.Refunds, orders.MemberAmount{Who: f.Name, Amount: f.Value})
 	}
-	for _, f := range v.FilledFields(chargeField) {
+	for _, f := range r.FilledFields(chargeField) {
 		cmd.Charges = append(cmd.Charges, orders.MemberAmount{Who: f.Name, Amount: f.Value})
 	}
-	if who, amount := v.Typed("who"), v.Typed("amount"); who != "" {
+	if who, amount := r.Typed("who"), r.Typed("amount"); who != "" {
 		cmd.Charges = append(cmd.Charges, orders.MemberAmount{Who: who, Amount: amount})
 	} else if amount != "" {
 		err = reason.New("order/whose-portion", amount)
 	}
 	if len(cmd.Refunds)+len(cmd.Charges) > 0 {
-		cmd.Article = v.Typed("article")
+		cmd.Article = r.Typed("article")
 	}
 	return cmd, err
 }
@@ -105,14 +105,14 @@ func amountsByArticle(pr *api.Presenter, r *kit.Request) (map[string]string, err
 	return filled, err
 }
 
-func reviewAdjustment(v *kit.Request) (string, error) { return v.Review(adjustmentOf(v)) }
+func reviewAdjustment(r *kit.Request) (string, error) { return r.Review(adjustmentOf(r)) }
 
-func adjustOrder(v *kit.Request) (string, error) {
-	cmd, err := adjustmentOf(v)
+func adjustOrder(r *kit.Request) (string, error) {
+	cmd, err := adjustmentOf(r)
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(cmd, v.Say("The amounts are recorded, and the members are told."), orderPath(v)+"/adjust")
+	return r.SignAndConfirm(cmd, r.Say("The amounts are recorded, and the members are told."), orderPath(r)+"/adjust")
 }
 
 // owedPage lists the user's debts and, for a buyer, everyone's.
@@ -147,27 +147,27 @@ func showOwed(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // answerDebt executes a command, and returns to the order's page if the form was on one.
-func answerDebt(v *kit.Request, cmd command.Command, done template.HTML) (string, error) {
-	if id, ok := strings.CutPrefix(v.Typed("from"), "/orders/"); ok {
-		return v.SignAndConfirm(cmd, done, "/orders/"+url.PathEscape(id))
+func answerDebt(r *kit.Request, cmd command.Command, done template.HTML) (string, error) {
+	if id, ok := strings.CutPrefix(r.Typed("from"), "/orders/"); ok {
+		return r.SignAndConfirm(cmd, done, "/orders/"+url.PathEscape(id))
 	}
-	return v.SignAndConfirm(cmd, done, owedPath)
+	return r.SignAndConfirm(cmd, done, owedPath)
 }
 
-func acceptDebt(v *kit.Request) (string, error) {
-	return answerDebt(v, orders.AcceptDebt{Debt: v.Typed("debt")}, v.Say("The amount is paid."))
+func acceptDebt(r *kit.Request) (string, error) {
+	return answerDebt(r, orders.AcceptDebt{Debt: r.Typed("debt")}, r.Say("The amount is paid."))
 }
 
-func disputeDebt(v *kit.Request) (string, error) {
-	return answerDebt(v, orders.DisputeDebt{Debt: v.Typed("debt"), Note: v.Typed("note")},
-		v.Say("You disputed the amount. Nothing is charged, and the buyers are told."))
+func disputeDebt(r *kit.Request) (string, error) {
+	return answerDebt(r, orders.DisputeDebt{Debt: r.Typed("debt"), Note: r.Typed("note")},
+		r.Say("You disputed the amount. Nothing is charged, and the buyers are told."))
 }
 
-func waiveDebt(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(orders.WaiveDebt{Debt: v.Typed("debt")}, v.Say("The amount is waived."), owedPath)
+func waiveDebt(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(orders.WaiveDebt{Debt: r.Typed("debt")}, r.Say("The amount is waived."), owedPath)
 }
 
-func renewDebt(v *kit.Request) (string, error) {
-	cmd := orders.RenewDebt{Debt: v.Typed("debt"), Reason: v.Typed("reason"), Amount: v.Typed("amount")}
-	return v.SignAndConfirm(cmd, v.Say("The member is asked again."), owedPath)
+func renewDebt(r *kit.Request) (string, error) {
+	cmd := orders.RenewDebt{Debt: r.Typed("debt"), Reason: r.Typed("reason"), Amount: r.Typed("amount")}
+	return r.SignAndConfirm(cmd, r.Say("The member is asked again."), owedPath)
 }

@@ -20,8 +20,8 @@ type detailsPage struct {
 }
 
 // describedArticle returns the command for the article in the address. The shelf's page has no supplier in its path.
-func describedArticle(v *kit.Request) (cmd orders.DescribeArticle, back string) {
-	cmd = orders.DescribeArticle{Supplier: v.PathValue("id"), Article: v.Query("article")}
+func describedArticle(r *kit.Request) (cmd orders.DescribeArticle, back string) {
+	cmd = orders.DescribeArticle{Supplier: r.PathValue("id"), Article: r.Query("article")}
 	if cmd.Supplier == "" {
 		return cmd, "/shop/stock?item=" + url.QueryEscape(cmd.Article)
 	}
@@ -46,19 +46,19 @@ func showDetails(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "article-details", Title: "Photo, description and limit", Data: d, Style: orderStyle}, err
 }
 
-func saveDetails(v *kit.Request) (string, error) {
-	cmd, back := describedArticle(v)
-	cmd.Description, cmd.Limit = v.Edited("description"), v.Edited("limit")
-	if photos := shared.PhotosToKeep(v); photos != nil {
+func saveDetails(r *kit.Request) (string, error) {
+	cmd, back := describedArticle(r)
+	cmd.Description, cmd.Limit = r.Edited("description"), r.Edited("limit")
+	if photos := shared.PhotosToKeep(r); photos != nil {
 		all := append([]string{""}, *photos...)
-		if newest := all[len(all)-1]; newest != v.Typed("was-photo") {
+		if newest := all[len(all)-1]; newest != r.Typed("was-photo") {
 			cmd.Photo = &newest
 		}
 	}
-	next, err := v.SignAndConfirm(cmd, v.Say("The article is saved."), back)
+	next, err := r.SignAndConfirm(cmd, r.Say("The article is saved."), back)
 	return next, kit.IgnoreUnchanged(err)
 }
 
-func setOwnGoods(v *kit.Request) (string, error) {
-	return v.Sign(orders.SetOwnGoods{Supplier: v.PathValue("id"), Own: v.Typed("own") != ""})
+func setOwnGoods(r *kit.Request) (string, error) {
+	return r.Sign(orders.SetOwnGoods{Supplier: r.PathValue("id"), Own: r.Typed("own") != ""})
 }

@@ -55,10 +55,10 @@ func (d *emptiesPage) add(name string, count int64) {
 // Count formats the number of containers.
 func (r emptiesRow) Count() string { return strconv.FormatInt(r.Left, 10) }
 
-func returnEmpties(v *kit.Request) (string, error) {
-	cmd := orders.ReturnEmpties{Who: v.FormValue("who")}
-	for _, f := range v.FilledFields(countField) {
+func returnEmpties(r *kit.Request) (string, error) {
+	cmd := orders.ReturnEmpties{Who: r.FormValue("who")}
+	for _, f := range r.FilledFields(countField) {
 		cmd.Lines = append(cmd.Lines, orders.EnteredLine{Code: f.Name, Count: f.Value})
 	}
-	return v.SignAndConfirm(cmd, v.Say("The refund is recorded."), emptiesPath)
+	return r.SignAndConfirm(cmd, r.Say("The refund is recorded."), emptiesPath)
 }

@@ -73,50 +73,50 @@ func showOrderReview(pr *api.Presenter, r *kit.Request) (out kit.Page, err error
 		Style: orderStyle}, err
 }
 
-func closeOrder(v *kit.Request) (string, error) {
-	return changeOrder(v, orders.CloseOrder{Order: v.PathValue("id")}, v.Say("The order is closed."))
+func closeOrder(r *kit.Request) (string, error) {
+	return changeOrder(r, orders.CloseOrder{Order: r.PathValue("id")}, r.Say("The order is closed."))
 }
 
-func cancelOrder(v *kit.Request) (string, error) {
-	return changeOrder(v, orders.CancelOrder{Order: v.PathValue("id"), Later: v.Typed("scope") == "all"},
-		v.Say("The order is cancelled. Nobody is charged."))
+func cancelOrder(r *kit.Request) (string, error) {
+	return changeOrder(r, orders.CancelOrder{Order: r.PathValue("id"), Later: r.Typed("scope") == "all"},
+		r.Say("The order is cancelled. Nobody is charged."))
 }
 
-func changeOrderPrice(v *kit.Request) (string, error) {
-	prices := []orders.ArticlePrice{{Code: v.Typed("article"), Net: v.Typed("amount")}}
-	return changeOrder(v, orders.ChangeOrderPrices{Order: v.PathValue("id"), Prices: prices},
-		v.Say("The price is changed."))
+func changeOrderPrice(r *kit.Request) (string, error) {
+	prices := []orders.ArticlePrice{{Code: r.Typed("article"), Net: r.Typed("amount")}}
+	return changeOrder(r, orders.ChangeOrderPrices{Order: r.PathValue("id"), Prices: prices},
+		r.Say("The price is changed."))
 }
 
 // postedInvoice returns an invoice that is only for an order's goods, from the fields whose names end with suffix.
-func postedInvoice(v *kit.Request, id, suffix string) (cmd orders.EnterInvoice, typed bool) {
-	total, number := v.Typed("amount"+suffix), v.Typed("number"+suffix)
+func postedInvoice(r *kit.Request, id, suffix string) (cmd orders.EnterInvoice, typed bool) {
+	total, number := r.Typed("amount"+suffix), r.Typed("number"+suffix)
 	return orders.EnterInvoice{Orders: []orders.InvoicedOrder{{Order: id}}, Total: &total, Number: &number,
-		Tax: v.Edited("tax" + suffix)}, total+number != ""
+		Tax: r.Edited("tax" + suffix)}, total+number != ""
 }
 
 // postedSettlement is like [postedInvoice], for the totals that the user has reviewed.
-func postedSettlement(v *kit.Request, id, suffix string) orders.SettleOrder {
-	return orders.SettleOrder{Order: id, Charged: v.Typed("charged" + suffix), Gross: v.Typed("gross" + suffix),
-		Owed: v.Typed("owed" + suffix), Invoiced: v.Typed("invoiced" + suffix)}
+func postedSettlement(r *kit.Request, id, suffix string) orders.SettleOrder {
+	return orders.SettleOrder{Order: id, Charged: r.Typed("charged" + suffix), Gross: r.Typed("gross" + suffix),
+		Owed: r.Typed("owed" + suffix), Invoiced: r.Typed("invoiced" + suffix)}
 }
 
 // enterPlainInvoice stays on the review, which shows any difference.
-func enterPlainInvoice(v *kit.Request) (string, error) {
-	cmd, _ := postedInvoice(v, v.PathValue("id"), "")
-	return v.SignAndConfirm(cmd, v.Say("The invoice is saved."), v.URL.Path)
+func enterPlainInvoice(r *kit.Request) (string, error) {
+	cmd, _ := postedInvoice(r, r.PathValue("id"), "")
+	return r.SignAndConfirm(cmd, r.Say("The invoice is saved."), r.URL.Path)
 }
 
-func settleOrder(v *kit.Request) (string, error) {
-	if _, typed := postedInvoice(v, "", ""); typed { // an invoice can change the amounts, which need another review
-		return enterPlainInvoice(v)
+func settleOrder(r *kit.Request) (string, error) {
+	if _, typed := postedInvoice(r, "", ""); typed { // an invoice can change the amounts, which need another review
+		return enterPlainInvoice(r)
 	}
-	cmd := postedSettlement(v, v.PathValue("id"), "")
-	if v.Typed("leftovers") != "" {
-		shelve := kit.Link("/shop/stock", v.Language.Say("Put the leftovers on the shelf"))
-		return changeOrder(v, cmd, v.Say("The order is settled, and the members have been charged.")+" "+shelve)
+	cmd := postedSettlement(r, r.PathValue("id"), "")
+	if r.Typed("leftovers") != "" {
+		shelve := kit.Link("/shop/stock", r.Language.Say("Put the leftovers on the shelf"))
+		return changeOrder(r, cmd, r.Say("The order is settled, and the members have been charged.")+" "+shelve)
 	}
-	return changeOrder(v, cmd, v.Say("The order is settled, and the members have been charged."))
+	return changeOrder(r, cmd, r.Say("The order is settled, and the members have been charged."))
 }
 
 // The prefixes of the fields of a delivery. The first two are followed by an article's code, and the last by a member's
@@ -197,52 +197,52 @@ func showDelivery(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // postedDelivery has the fields that were filled in, and leaves the others as they are. See [deliveryPage.Prefix].
-func postedDelivery(v *kit.Request, id, prefix string) orders.DeliverOrder {
-	cmd := orders.DeliverOrder{Order: id, Add: true, Portioned: v.Typed(prefix+"portioned") != ""}
-	for _, f := range v.PostedFields() {
+func postedDelivery(r *kit.Request, id, prefix string) orders.DeliverOrder {
+	cmd := orders.DeliverOrder{Order: id, Add: true, Portioned: r.Typed(prefix+"portioned") != ""}
+	for _, f := range r.PostedFields() {
 		code, ok := strings.CutPrefix(f.Name, arrivedField+prefix)
-		arrival := orders.ArticleArrival{Code: code, Quantity: v.Typed(f.Name),
-			Net: v.Typed(invoicedField + prefix + code), WithTax: v.Typed("with-tax:"+prefix+code) != ""}
+		arrival := orders.ArticleArrival{Code: code, Quantity: r.Typed(f.Name),
+			Net: r.Typed(invoicedField + prefix + code), WithTax: r.Typed("with-tax:"+prefix+code) != ""}
 		if ok && arrival.Quantity+arrival.Net != "" {
 			cmd.Arrivals = append(cmd.Arrivals, arrival)
 		}
 	}
-	for _, f := range v.FilledFields(weightField + prefix) {
+	for _, f := range r.FilledFields(weightField + prefix) {
 		who, code, _ := strings.Cut(f.Name, ":")
 		cmd.Weights = append(cmd.Weights, orders.PortionWeight{Code: code, Who: who, Weight: f.Value})
 	}
 	return cmd
 }
 
-func deliverOrder(v *kit.Request) (string, error) {
-	cmd := postedDelivery(v, v.PathValue("id"), "")
-	return saveDelivery(v, cmd, v.Say("The delivery is recorded. You can correct it until you settle the order."))
+func deliverOrder(r *kit.Request) (string, error) {
+	cmd := postedDelivery(r, r.PathValue("id"), "")
+	return saveDelivery(r, cmd, r.Say("The delivery is recorded. You can correct it until you settle the order."))
 }
 
 // saveDelivery signs w once the user has confirmed any unusually large values in it.
-func saveDelivery(v *kit.Request, cmd orders.DeliverOrder, done template.HTML) (string, error) {
-	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
+func saveDelivery(r *kit.Request, cmd orders.DeliverOrder, done template.HTML) (string, error) {
+	if err := r.ReadView(func(at *api.Presenter) error { return confirmDoubts(r, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	if v.Typed("from") == "day" {
-		return v.SignAndConfirm(cmd, done, dayPath+cmd.Order)
+	if r.Typed("from") == "day" {
+		return r.SignAndConfirm(cmd, done, dayPath+cmd.Order)
 	}
-	return changeOrder(v, cmd, done)
+	return changeOrder(r, cmd, done)
 }
 
 // weighPortions records the weights that the user changed, so that several people can weigh at once.
-func weighPortions(v *kit.Request) (string, error) {
-	cmd := orders.DeliverOrder{Order: v.PathValue("id"), Add: true, Portioned: v.Typed("portioned") != ""}
-	for _, f := range v.PostedFields() {
-		if who, ok := strings.CutPrefix(f.Name, weightField); ok && v.Edited(f.Name) != nil {
-			cmd.Weights = append(cmd.Weights, orders.PortionWeight{Code: v.Typed("article"), Who: who, Weight: f.Value})
+func weighPortions(r *kit.Request) (string, error) {
+	cmd := orders.DeliverOrder{Order: r.PathValue("id"), Add: true, Portioned: r.Typed("portioned") != ""}
+	for _, f := range r.PostedFields() {
+		if who, ok := strings.CutPrefix(f.Name, weightField); ok && r.Edited(f.Name) != nil {
+			cmd.Weights = append(cmd.Weights, orders.PortionWeight{Code: r.Typed("article"), Who: who, Weight: f.Value})
 		}
 	}
-	next, err := saveDelivery(v, cmd, v.Say("The weights are saved."))
+	next, err := saveDelivery(r, cmd, r.Say("The weights are saved."))
 	if err != nil {
 		return next, err
 	}
-	err = v.ReadView(func(at *api.Presenter) error {
+	err = r.ReadView(func(at *api.Presenter) error {
 		o, err := orders.FindOrder(at.State, cmd.Order)
 		if err == nil && at.State.Orders.SellsOwn(o) {
 			next = dayPath + cmd.Order
@@ -261,9 +261,9 @@ type orderRefundPage struct {
 	SetOff string // the part of Amount that lowers what the member owes, or empty
 }
 
-func refundOf(v *kit.Request) orders.RefundOrder {
-	return orders.RefundOrder{Order: v.PathValue("id"), Who: v.FormValue("who"), Code: v.Typed("article"),
-		Count: v.Typed("count"), Empties: v.Typed("kind") == "empties"}
+func refundOf(r *kit.Request) orders.RefundOrder {
+	return orders.RefundOrder{Order: r.PathValue("id"), Who: r.FormValue("who"), Code: r.Typed("article"),
+		Count: r.Typed("count"), Empties: r.Typed("kind") == "empties"}
 }
 
 func showRefund(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -309,15 +309,15 @@ func refundSetOff(pr *api.Presenter, b order.CreditBody) (amount int64) {
 	return amount
 }
 
-func undoRefunds(v *kit.Request) (string, error) {
-	cmd := refundOf(v)
+func undoRefunds(r *kit.Request) (string, error) {
+	cmd := refundOf(r)
 	cmd.Undo = true
-	return changeOrder(v, cmd, v.Say("The refunds are taken back."))
+	return changeOrder(r, cmd, r.Say("The refunds are taken back."))
 }
 
-func refundOrder(v *kit.Request) (string, error) {
-	if v.Typed("held") != "" {
-		return changeOrder(v, refundOf(v), v.Say("The refund is recorded."))
+func refundOrder(r *kit.Request) (string, error) {
+	if r.Typed("held") != "" {
+		return changeOrder(r, refundOf(r), r.Say("The refund is recorded."))
 	}
-	return changeOrder(v, refundOf(v), v.Say("The refund is sent."))
+	return changeOrder(r, refundOf(r), r.Say("The refund is sent."))
 }

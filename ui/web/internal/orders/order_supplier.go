@@ -35,9 +35,9 @@ func listSuppliers(pr *api.Presenter, _ *kit.Request) (out kit.Page, err error) 
 // Currency returns the unit that the form for a new supplier suggests.
 func (d suppliersPage) Currency() string { return shared.LikeliestCurrency(d.Units) }
 
-func addSupplier(v *kit.Request) (string, error) {
-	cmd := orders.AddSupplier{Name: v.Typed("supplier"), Unit: v.Typed("unit")}
-	return v.SignAndConfirm(cmd, v.Say("The supplier is added."), "/suppliers")
+func addSupplier(r *kit.Request) (string, error) {
+	cmd := orders.AddSupplier{Name: r.Typed("supplier"), Unit: r.Typed("unit")}
+	return r.SignAndConfirm(cmd, r.Say("The supplier is added."), "/suppliers")
 }
 
 // catalogueRows is the number of articles on a supplier's page.

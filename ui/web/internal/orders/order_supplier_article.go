@@ -50,32 +50,32 @@ func showCatalogueArticle(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 }
 
 // saveCatalogueArticle saves only the fields that the user has changed, so that an old form undoes no newer edit.
-func saveCatalogueArticle(v *kit.Request) (string, error) {
-	supplier, article := v.PathValue("id"), v.Query("article")
-	f := orders.CatalogueFields{Code: v.Edited("code"), Name: v.Edited("name"), Measure: v.Edited("measure"),
-		Category: v.Edited("category"), Note: v.Edited("note"), Price: v.Edited("price"), Deposit: v.Edited("deposit"),
-		Tax: v.Edited("tax"), Case: v.Edited("case"), Step: v.Edited("step"), Weighed: v.EditedCheckbox("weighed")}
-	if f.WithTax = v.Typed("with-tax") != ""; v.EditedCheckbox("with-tax") != nil || (f.WithTax && f.Tax != nil) {
-		f.Price, f.Deposit = new(v.Typed("price")), new(v.Typed("deposit"))
+func saveCatalogueArticle(r *kit.Request) (string, error) {
+	supplier, article := r.PathValue("id"), r.Query("article")
+	f := orders.CatalogueFields{Code: r.Edited("code"), Name: r.Edited("name"), Measure: r.Edited("measure"),
+		Category: r.Edited("category"), Note: r.Edited("note"), Price: r.Edited("price"), Deposit: r.Edited("deposit"),
+		Tax: r.Edited("tax"), Case: r.Edited("case"), Step: r.Edited("step"), Weighed: r.EditedCheckbox("weighed")}
+	if f.WithTax = r.Typed("with-tax") != ""; r.EditedCheckbox("with-tax") != nil || (f.WithTax && f.Tax != nil) {
+		f.Price, f.Deposit = new(r.Typed("price")), new(r.Typed("deposit"))
 	}
 	f.DepositWithTax = f.WithTax
 	var cmd command.Command = orders.AddCatalogueArticle{Supplier: supplier, CatalogueFields: f}
 	if article != "" {
 		edit := orders.EditCatalogueArticle{Supplier: supplier, Article: article, CatalogueFields: f}
-		err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, edit.Doubts(at.View)) })
+		err := r.ReadView(func(at *api.Presenter) error { return confirmDoubts(r, edit.Doubts(at.View)) })
 		if err != nil {
 			return "", err
 		}
 		cmd = edit
 	}
-	found := "/suppliers/" + url.PathEscape(supplier) + "?q=" + url.QueryEscape(strings.TrimSpace(v.Typed("name")))
-	return v.SignAndConfirm(cmd, v.Say("The article is saved."), found)
+	found := "/suppliers/" + url.PathEscape(supplier) + "?q=" + url.QueryEscape(strings.TrimSpace(r.Typed("name")))
+	return r.SignAndConfirm(cmd, r.Say("The article is saved."), found)
 }
 
-func removeCatalogueArticle(v *kit.Request) (string, error) {
-	cmd := orders.RemoveCatalogueArticles{Supplier: v.PathValue("id"), Articles: []string{v.Query("article")}}
-	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
+func removeCatalogueArticle(r *kit.Request) (string, error) {
+	cmd := orders.RemoveCatalogueArticles{Supplier: r.PathValue("id"), Articles: []string{r.Query("article")}}
+	if err := r.ReadView(func(at *api.Presenter) error { return confirmDoubts(r, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(cmd, v.Say("The article is removed."), "/suppliers/"+url.PathEscape(cmd.Supplier))
+	return r.SignAndConfirm(cmd, r.Say("The article is removed."), "/suppliers/"+url.PathEscape(cmd.Supplier))
 }

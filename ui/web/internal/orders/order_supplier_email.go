@@ -30,9 +30,9 @@ func supplierEmail(pr *api.Presenter, o ordersapi.Order) (address string) {
 	return address
 }
 
-func saveSupplierNote(v *kit.Request) (string, error) {
-	cmd := orders.SetSupplierNote{Supplier: v.PathValue("id"), Note: v.Typed("note"), Email: v.Edited("email")}
-	next, err := v.Sign(cmd)
+func saveSupplierNote(r *kit.Request) (string, error) {
+	cmd := orders.SetSupplierNote{Supplier: r.PathValue("id"), Note: r.Typed("note"), Email: r.Edited("email")}
+	next, err := r.Sign(cmd)
 	return next, kit.IgnoreUnchanged(err)
 }
 

@@ -86,27 +86,27 @@ func firstChanges[T any](all []T) (first []T, more int) {
 	return all[:n], len(all) - n
 }
 
-func previewCatalogue(v *kit.Request) (string, error) {
-	cmd, err := postedCatalogue(v)
+func previewCatalogue(r *kit.Request) (string, error) {
+	cmd, err := postedCatalogue(r)
 	if err == nil {
-		v.Result = cmd
+		r.Result = cmd
 	}
 	return kit.ShowAgain, err
 }
 
 // importCatalogue imports the file if the form still has the choices that were previewed.
-func importCatalogue(v *kit.Request) (string, error) {
-	if _, err := previewCatalogue(v); err != nil {
+func importCatalogue(r *kit.Request) (string, error) {
+	if _, err := previewCatalogue(r); err != nil {
 		return "", err
 	}
-	cmd, reviewed := v.Result.(orders.ImportCatalogue), false
-	err := v.ReadView(func(pr *api.Presenter) error {
+	cmd, reviewed := r.Result.(orders.ImportCatalogue), false
+	err := r.ReadView(func(pr *api.Presenter) error {
 		_, upload, err := reviewCatalogue(pr, cmd)
-		reviewed = err == nil && upload.Choices() == v.Typed("shown")
+		reviewed = err == nil && upload.Choices() == r.Typed("shown")
 		return nil
 	})
 	if err != nil || !reviewed {
 		return kit.ShowAgain, err
 	}
-	return v.SignAndConfirm(cmd, v.Say("The price list is imported."), "/suppliers")
+	return r.SignAndConfirm(cmd, r.Say("The price list is imported."), "/suppliers")
 }

@@ -38,13 +38,13 @@ type catalogueUpload struct {
 }
 
 // postedCatalogue returns the import that the form describes.
-func postedCatalogue(v *kit.Request) (cmd orders.ImportCatalogue, err error) {
-	carried, compressed := strings.CutPrefix(v.PostForm.Get(kit.TableField), compressedMark)
+func postedCatalogue(r *kit.Request) (cmd orders.ImportCatalogue, err error) {
+	carried, compressed := strings.CutPrefix(r.PostForm.Get(kit.TableField), compressedMark)
 	file := base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(carried))
 	if compressed {
 		file = flate.NewReader(file)
 	}
-	if cmd.File, err = shared.UploadedTable(v, pricelist.MaxCatalogueBytes); err != nil {
+	if cmd.File, err = shared.UploadedTable(r, pricelist.MaxCatalogueBytes); err != nil {
 		return cmd, err
 	}
 	if len(cmd.File) == 0 {
@@ -55,29 +55,29 @@ func postedCatalogue(v *kit.Request) (cmd orders.ImportCatalogue, err error) {
 	} else if len(cmd.File) == 0 {
 		return cmd, reason.New("table/empty")
 	}
-	cmd.Supplier, cmd.Keep = v.Typed("supplier"), v.Typed("keep") != ""
-	for _, f := range v.FilledFields("same:") {
+	cmd.Supplier, cmd.Keep = r.Typed("supplier"), r.Typed("keep") != ""
+	for _, f := range r.FilledFields("same:") {
 		if f.Value == "yes" {
 			cmd.Same = append(cmd.Same, f.Name)
 		}
 	}
-	cmd.SkipOrders = slices.DeleteFunc(slices.Clone(v.PostForm["listed-order"]),
-		func(id string) bool { return slices.Contains(v.PostForm["update-order"], id) })
-	cmd.Options = pricelist.Options{Encoding: v.Typed("encoding"), Sheet: v.Typed("sheet"),
-		Decimals: v.Typed("decimals"), Unit: v.Typed("unit")}
+	cmd.SkipOrders = slices.DeleteFunc(slices.Clone(r.PostForm["listed-order"]),
+		func(id string) bool { return slices.Contains(r.PostForm["update-order"], id) })
+	cmd.Options = pricelist.Options{Encoding: r.Typed("encoding"), Sheet: r.Typed("sheet"),
+		Decimals: r.Typed("decimals"), Unit: r.Typed("unit")}
 	// A preview's form already has the remembered choices, and the user may have cleared some.
-	cmd.Pricing = pricelist.Pricing{Basis: v.Typed("basis"), Prices: v.Typed("prices"), TaxRate: v.Typed("tax_rate"),
-		HiddenRows: v.Typed("hidden_rows") != "", Forget: v.Typed("shown") != "", TaxCodes: map[string]string{}}
-	for _, f := range v.FilledFields("rate:") {
+	cmd.Pricing = pricelist.Pricing{Basis: r.Typed("basis"), Prices: r.Typed("prices"), TaxRate: r.Typed("tax_rate"),
+		HiddenRows: r.Typed("hidden_rows") != "", Forget: r.Typed("shown") != "", TaxCodes: map[string]string{}}
+	for _, f := range r.FilledFields("rate:") {
 		cmd.TaxCodes[f.Name] = f.Value
 	}
-	if cmd.Sheet == v.Typed("shown-sheet") { // another sheet has another header, and another header other columns
-		cmd.HeaderRow, err = v.OptionalNumber("header")
-		if v.Typed("header") == v.Typed("shown-header") {
-			cmd.Roles = v.PostForm["role"]
+	if cmd.Sheet == r.Typed("shown-sheet") { // another sheet has another header, and another header other columns
+		cmd.HeaderRow, err = r.OptionalNumber("header")
+		if r.Typed("header") == r.Typed("shown-header") {
+			cmd.Roles = r.PostForm["role"]
 		}
 	}
-	return cmd, cmp.Or(err, v.ReadView(func(pr *api.Presenter) error {
+	return cmd, cmp.Or(err, r.ReadView(func(pr *api.Presenter) error {
 		known, _ := orders.FindSupplierIn(pr.State, cmd.Supplier)
 		cmd.Unit = cmp.Or(cmd.Unit, known.Unit, shared.LikeliestCurrency(view.Units(pr.State)))
 		return nil

@@ -101,59 +101,59 @@ func (d orderEditPage) Shows(name string) bool {
 	return ok
 }
 
-func skipDates(v *kit.Request) (string, error) {
-	cmd := orders.SkipOrderDates{Order: v.PathValue("id"), First: v.Typed("first"), Last: v.Typed("last"),
-		Undo: v.Typed("do") == "unskip"}
-	return changeOrder(v, cmd, v.Say("The order is updated."))
+func skipDates(r *kit.Request) (string, error) {
+	cmd := orders.SkipOrderDates{Order: r.PathValue("id"), First: r.Typed("first"), Last: r.Typed("last"),
+		Undo: r.Typed("do") == "unskip"}
+	return changeOrder(r, cmd, r.Say("The order is updated."))
 }
 
-func editOrder(v *kit.Request) (string, error) {
+func editOrder(r *kit.Request) (string, error) {
 	changed := func(name string) *string {
-		if !v.PostForm.Has(shownField+name) || v.Typed(name) == v.Typed(shownField+name) {
+		if !r.PostForm.Has(shownField+name) || r.Typed(name) == r.Typed(shownField+name) {
 			return nil
 		}
-		return new(v.Typed(name))
+		return new(r.Typed(name))
 	}
-	cmd := orders.EditOrder{Order: v.PathValue("id"), Title: changed("title"), Note: changed("note"),
+	cmd := orders.EditOrder{Order: r.PathValue("id"), Title: changed("title"), Note: changed("note"),
 		Closes: changed("closes"), Pickup: changed("pickup"), Minimum: changed("minimum"),
 		Markup: changed("markup"), Fund: changed("fund"), Series: changed("series")}
-	if chosen := v.PostForm["category"]; strings.Join(chosen, "|") != v.Typed(shownField+"category") {
+	if chosen := r.PostForm["category"]; strings.Join(chosen, "|") != r.Typed(shownField+"category") {
 		cmd.Categories = new(append([]string{}, chosen...))
 	}
 	if repeat := changed("repeat"); repeat != nil {
 		cmd.Repeat = new(*repeat != "")
 	}
-	if v.Typed("repeat") != "" {
+	if r.Typed("repeat") != "" {
 		cmd.Every = changed("every")
 	}
-	cmd.Once = v.Typed("scope") == "once"
-	cmd.ByPickup = (!cmd.Once && (cmd.Title != nil || cmd.Repeat != nil || v.Typed("scope") == "all")) ||
+	cmd.Once = r.Typed("scope") == "once"
+	cmd.ByPickup = (!cmd.Once && (cmd.Title != nil || cmd.Repeat != nil || r.Typed("scope") == "all")) ||
 		cmd.Pickup != nil
 	if cmd.Once && cmd.Markup != nil {
-		return changeOrder(v, cmd, v.Say("The order is updated. Later orders keep the previous markup."))
+		return changeOrder(r, cmd, r.Say("The order is updated. Later orders keep the previous markup."))
 	}
-	if v.Typed("scope") == "all" && v.PostForm.Has("markup") {
-		cmd.Markup = new(v.Typed("markup"))
+	if r.Typed("scope") == "all" && r.PostForm.Has("markup") {
+		cmd.Markup = new(r.Typed("markup"))
 	}
-	return changeOrder(v, cmd, v.Say("The order is updated."))
+	return changeOrder(r, cmd, r.Say("The order is updated."))
 }
 
-func reopenOrder(v *kit.Request) (string, error) {
-	return changeOrder(v, orders.ReopenOrder{Order: v.PathValue("id"), Closes: v.Typed("until")},
-		v.Say("The order is open again. Members can change their baskets."))
+func reopenOrder(r *kit.Request) (string, error) {
+	return changeOrder(r, orders.ReopenOrder{Order: r.PathValue("id"), Closes: r.Typed("until")},
+		r.Say("The order is open again. Members can change their baskets."))
 }
 
-func openNextOrder(v *kit.Request) (string, error) {
-	next, err := v.SignAndOpen("/orders/", orders.OpenNextOrder{Order: v.PathValue("id")})
+func openNextOrder(r *kit.Request) (string, error) {
+	next, err := r.SignAndOpen("/orders/", orders.OpenNextOrder{Order: r.PathValue("id")})
 	if err == nil {
-		v.SetConfirmation(v.Say("The order is open. Members can now fill their baskets."))
+		r.SetConfirmation(r.Say("The order is open. Members can now fill their baskets."))
 	}
 	return next, err
 }
 
-func stopRepeating(v *kit.Request) (string, error) {
-	return changeOrder(v, orders.EditOrder{Order: v.PathValue("id"), Repeat: new(false)},
-		v.Say("The order no longer repeats."))
+func stopRepeating(r *kit.Request) (string, error) {
+	return changeOrder(r, orders.EditOrder{Order: r.PathValue("id"), Repeat: new(false)},
+		r.Say("The order no longer repeats."))
 }
 
 // pickupPage is the packing list of a pickup day.

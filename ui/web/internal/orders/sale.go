@@ -93,17 +93,17 @@ func showSale(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	return kit.Page{Template: "sale", Title: "Sale", Data: d, Live: "sale customer", Style: "sales"}, err
 }
 
-func closeSale(v *kit.Request) (string, error) {
-	return v.Sign(sales.CloseSale{Sale: v.PathValue("id"), Cancel: v.Typed("do") == "cancel", Date: v.Typed("date")})
+func closeSale(r *kit.Request) (string, error) {
+	return r.Sign(sales.CloseSale{Sale: r.PathValue("id"), Cancel: r.Typed("do") == "cancel", Date: r.Typed("date")})
 }
 
-func repriceSale(v *kit.Request) (string, error) {
-	return v.Sign(sales.RepriceSale{Sale: v.PathValue("id"), Amount: v.Typed("total"), For: v.Typed("for")})
+func repriceSale(r *kit.Request) (string, error) {
+	return r.Sign(sales.RepriceSale{Sale: r.PathValue("id"), Amount: r.Typed("total"), For: r.Typed("for")})
 }
 
-func paySale(v *kit.Request) (string, error) {
-	return v.Sign(sales.PaySale{
-		Sale: v.PathValue("id"), Account: v.Typed("account"), Amount: v.Typed("amount"), Date: v.Typed("day"),
-		Refund: v.Typed("do") == "refund",
+func paySale(r *kit.Request) (string, error) {
+	return r.Sign(sales.PaySale{
+		Sale: r.PathValue("id"), Account: r.Typed("account"), Amount: r.Typed("amount"), Date: r.Typed("day"),
+		Refund: r.Typed("do") == "refund",
 	})
 }

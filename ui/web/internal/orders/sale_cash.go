@@ -64,7 +64,7 @@ func showCash(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "sale-cash", Title: "Cash at pickup", Data: d, Style: "sales"}, err
 }
 
-func payInCash(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(sales.PaySales{Sales: v.PostForm["sale"]},
-		v.Say("The payments are recorded. They are booked once a second person confirms them."), cashPath)
+func payInCash(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(sales.PaySales{Sales: r.PostForm["sale"]},
+		r.Say("The payments are recorded. They are booked once a second person confirms them."), cashPath)
 }

@@ -113,51 +113,51 @@ func newDayPage(pr *api.Presenter, r *kit.Request, day ordersapi.SaleDayResponse
 	return d
 }
 
-func closeDay(v *kit.Request) (string, error) {
-	return v.Sign(orders.CloseOrder{Order: v.PathValue("id")})
+func closeDay(r *kit.Request) (string, error) {
+	return r.Sign(orders.CloseOrder{Order: r.PathValue("id")})
 }
 
 // recordMade records the quantities that were filled in. The others stay as they are.
-func recordMade(v *kit.Request) (string, error) {
-	cmd := postedDelivery(v, v.PathValue("id"), "")
-	if err := v.ReadView(func(at *api.Presenter) error { return confirmDoubts(v, cmd.Doubts(at.View)) }); err != nil {
+func recordMade(r *kit.Request) (string, error) {
+	cmd := postedDelivery(r, r.PathValue("id"), "")
+	if err := r.ReadView(func(at *api.Presenter) error { return confirmDoubts(r, cmd.Doubts(at.View)) }); err != nil {
 		return "", err
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }
 
-func handOver(v *kit.Request) (string, error) {
-	cmd := sales.HandOver{Order: v.PathValue("id"), Sales: v.PostForm["sale"], Members: v.PostForm["member"],
-		Cash: v.Typed("do") == "cash", Account: v.Typed("account"), Coin: v.Typed("coin"),
-		WholeDay: v.Typed("whole") != ""}
-	if v.Typed("everyone") != "" { // of those whom the page showed
-		cmd.Sales, cmd.Members = slices.Concat(cmd.Sales, v.PostForm["open-sale"]), v.PostForm["open-member"]
+func handOver(r *kit.Request) (string, error) {
+	cmd := sales.HandOver{Order: r.PathValue("id"), Sales: r.PostForm["sale"], Members: r.PostForm["member"],
+		Cash: r.Typed("do") == "cash", Account: r.Typed("account"), Coin: r.Typed("coin"),
+		WholeDay: r.Typed("whole") != ""}
+	if r.Typed("everyone") != "" { // of those whom the page showed
+		cmd.Sales, cmd.Members = slices.Concat(cmd.Sales, r.PostForm["open-sale"]), r.PostForm["open-member"]
 	}
 	for _, id := range cmd.Sales {
-		cmd.Seen = append(cmd.Seen, v.Typed("due:"+id))
+		cmd.Seen = append(cmd.Seen, r.Typed("due:"+id))
 	}
-	return v.Sign(cmd)
+	return r.Sign(cmd)
 }
 
 // undoHandOver takes back the tick of the member or the sale that the form names, or else of the page's sale.
-func undoHandOver(v *kit.Request) (string, error) {
-	if who := v.Typed("member"); who != "" {
-		cmd := orders.CollectOrder{Order: v.PathValue("id"), Who: []string{who}, Undo: true}
-		if from := v.PostForm["from:"+who]; len(from) > 0 {
+func undoHandOver(r *kit.Request) (string, error) {
+	if who := r.Typed("member"); who != "" {
+		cmd := orders.CollectOrder{Order: r.PathValue("id"), Who: []string{who}, Undo: true}
+		if from := r.PostForm["from:"+who]; len(from) > 0 {
 			cmd.Order, cmd.Also = from[0], from[1:]
 		}
-		return undoTick(v, cmd, "")
+		return undoTick(r, cmd, "")
 	}
-	made, err := v.Do(sales.ReopenSale{Sale: cmp.Or(v.Typed("sale"), v.PathValue("id"))})
+	made, err := r.Do(sales.ReopenSale{Sale: cmp.Or(r.Typed("sale"), r.PathValue("id"))})
 	if slices.ContainsFunc(made.Warnings, func(w *api.Localized) bool { return w.Code == "sale/payment-stays" }) {
-		v.SetConfirmation(v.Say("The order is open again, and its payment stays. A treasurer can correct that."))
+		r.SetConfirmation(r.Say("The order is open again, and its payment stays. A treasurer can correct that."))
 	}
 	return "", err
 }
 
-func finishDay(v *kit.Request) (string, error) {
-	cmd := orders.SettleOrder{Order: v.PathValue("id"), Charged: v.Typed("charged")}
-	return v.SignAndConfirm(cmd, v.Say("The day is finished."), dayPath+cmd.Order)
+func finishDay(r *kit.Request) (string, error) {
+	cmd := orders.SettleOrder{Order: r.PathValue("id"), Charged: r.Typed("charged")}
+	return r.SignAndConfirm(cmd, r.Say("The day is finished."), dayPath+cmd.Order)
 }
 
 // ownGoodsPage lists what the co-op makes itself, and the steps that remain before customers can order it.
@@ -187,6 +187,6 @@ func showOwnGoods(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "sale-goods", Title: "What we make", Data: d}, order.CheckBuyer(pr.State.People, pr.Me)
 }
 
-func addOwnGoods(v *kit.Request) (string, error) {
-	return v.Sign(sales.AddOwnGoods{Name: v.Typed("supplier"), Unit: v.Typed("unit")})
+func addOwnGoods(r *kit.Request) (string, error) {
+	return r.Sign(sales.AddOwnGoods{Name: r.Typed("supplier"), Unit: r.Typed("unit")})
 }

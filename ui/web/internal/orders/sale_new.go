@@ -80,22 +80,22 @@ func (d *newSalePage) showLeftovers(pr *api.Presenter, day record.ID) {
 }
 
 // choseItem reports whether the posted form has a quantity or a time for a product.
-func choseItem(v *kit.Request, p sales.Product) bool {
-	quantity := v.Typed("n:" + p.Key)
-	return quantity != "0" && quantity+v.Typed("from:"+p.Key)+v.Typed("until:"+p.Key) != ""
+func choseItem(r *kit.Request, p sales.Product) bool {
+	quantity := r.Typed("n:" + p.Key)
+	return quantity != "0" && quantity+r.Typed("from:"+p.Key)+r.Typed("until:"+p.Key) != ""
 }
 
-func chosenItems(v *kit.Request) (items []view.SaleItem, err error) {
-	err = v.ReadView(func(at *api.Presenter) error {
+func chosenItems(r *kit.Request) (items []view.SaleItem, err error) {
+	err = r.ReadView(func(at *api.Presenter) error {
 		for _, p := range sellable(at) {
-			if !choseItem(v, p) {
+			if !choseItem(r, p) {
 				continue
 			}
-			if p.HasUnknownRate() && !p.Invoiced && v.Typed("total") == "" {
+			if p.HasUnknownRate() && !p.Invoiced && r.Typed("total") == "" {
 				return reason.New("booking/check-total", p.Title, p.Measure)
 			}
-			from, until := v.Typed("from:"+p.Key), v.Typed("until:"+p.Key)
-			item, err := sales.ReadSaleItem(p, v.Typed("n:"+p.Key), from, until, at.Now)
+			from, until := r.Typed("from:"+p.Key), r.Typed("until:"+p.Key)
+			item, err := sales.ReadSaleItem(p, r.Typed("n:"+p.Key), from, until, at.Now)
 			if err != nil {
 				return err
 			}
@@ -106,25 +106,25 @@ func chosenItems(v *kit.Request) (items []view.SaleItem, err error) {
 	return items, err
 }
 
-func addSale(v *kit.Request) (string, error) {
-	items, err := chosenItems(v)
-	named := postedCustomer(v) != ordersapi.Customer{}
+func addSale(r *kit.Request) (string, error) {
+	items, err := chosenItems(r)
+	named := postedCustomer(r) != ordersapi.Customer{}
 	if err == nil && named {
-		err = postedCustomer(v).Check()
+		err = postedCustomer(r).Check()
 	}
 	if err != nil {
 		return "", err
 	}
-	made, err := v.Do(sales.OpenSale{Items: items, Amount: v.Typed("total")})
+	made, err := r.Do(sales.OpenSale{Items: items, Amount: r.Typed("total")})
 	for _, id := range made.IDs {
 		if err == nil && named {
-			err = setCustomer(v, id.String())
+			err = setCustomer(r, id.String())
 		}
 	}
-	if day, other := record.ParseID(v.Typed("day")); other == nil {
+	if day, other := record.ParseID(r.Typed("day")); other == nil {
 		return dayPath + day.String(), err
 	} else if len(made.IDs) > 1 {
-		v.SetConfirmation(v.Say("Each pickup day has its own sale."))
+		r.SetConfirmation(r.Say("Each pickup day has its own sale."))
 		return salesPath, err
 	}
 	return "/sales/" + made.ID.String(), err

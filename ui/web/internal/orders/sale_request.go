@@ -80,47 +80,47 @@ func showCustomerRequest(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // acceptCustomer needs no token against repeats, because the rules allow one sale for each request.
-func acceptCustomer(v *kit.Request) (string, error) {
-	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, ordersapi.AcceptRequestRoute,
-		ordersapi.AcceptRequestRequest{ID: v.PathValue("id"), Amount: v.Typed("total")})
-	if day, other := record.ParseID(strings.TrimPrefix(v.Typed("page"), dayPath)); other == nil {
+func acceptCustomer(r *kit.Request) (string, error) {
+	_, err := api.Call(context.WithoutCancel(r.Context()), r.Backend.Client, ordersapi.AcceptRequestRoute,
+		ordersapi.AcceptRequestRequest{ID: r.PathValue("id"), Amount: r.Typed("total")})
+	if day, other := record.ParseID(strings.TrimPrefix(r.Typed("page"), dayPath)); other == nil {
 		return dayPath + day.String(), err
 	}
 	return "", err
 }
 
-func declineCustomer(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, ordersapi.DeclineRequestRoute, api.IDRequest{ID: v.PathValue("id")})
+func declineCustomer(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, ordersapi.DeclineRequestRoute, api.IDRequest{ID: r.PathValue("id")})
 	return "", err
 }
 
-func postedCustomer(v *kit.Request) ordersapi.Customer {
-	return ordersapi.Customer{Name: v.Typed("name"), Contact: v.Typed("contact"), Note: v.Typed("note")}
+func postedCustomer(r *kit.Request) ordersapi.Customer {
+	return ordersapi.Customer{Name: r.Typed("name"), Contact: r.Typed("contact"), Note: r.Typed("note")}
 }
 
-func setCustomer(v *kit.Request, sale string) error {
-	_, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, ordersapi.SetCustomerRoute,
-		ordersapi.SetCustomerRequest{Sale: sale, Customer: postedCustomer(v)})
+func setCustomer(r *kit.Request, sale string) error {
+	_, err := api.Call(context.WithoutCancel(r.Context()), r.Backend.Client, ordersapi.SetCustomerRoute,
+		ordersapi.SetCustomerRequest{Sale: sale, Customer: postedCustomer(r)})
 	return err
 }
 
-func saveCustomer(v *kit.Request) (string, error) { return "", setCustomer(v, v.PathValue("id")) }
+func saveCustomer(r *kit.Request) (string, error) { return "", setCustomer(r, r.PathValue("id")) }
 
-func forgetCustomer(v *kit.Request) (string, error) {
-	return kit.CallAndConfirm(v, ordersapi.PurgeCustomerRoute, api.IDRequest{ID: v.Typed("request")},
-		v.Say("The customer’s details are deleted."), salesPath)
+func forgetCustomer(r *kit.Request) (string, error) {
+	return kit.CallAndConfirm(r, ordersapi.PurgeCustomerRoute, api.IDRequest{ID: r.Typed("request")},
+		r.Say("The customer’s details are deleted."), salesPath)
 }
 
 // acceptCustomers accepts the requests that the page listed. Any that fails stays there, with its reason.
-func acceptCustomers(v *kit.Request) (string, error) {
-	if v.PostForm["request"] == nil {
+func acceptCustomers(r *kit.Request) (string, error) {
+	if r.PostForm["request"] == nil {
 		return "", reason.New("sale/none-chosen")
 	}
-	out, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, ordersapi.AcceptRequestsRoute,
-		ordersapi.AcceptRequestsRequest{IDs: v.PostForm["request"], NoNotes: true})
+	out, err := api.Call(context.WithoutCancel(r.Context()), r.Backend.Client, ordersapi.AcceptRequestsRoute,
+		ordersapi.AcceptRequestsRequest{IDs: r.PostForm["request"], NoNotes: true})
 	if err == nil &&
 		slices.ContainsFunc(out.Requests, func(r ordersapi.CustomerRequest) bool { return r.Sale == nil }) {
-		v.SetConfirmation(v.Say("Some requests were not accepted. Check their notes below."))
+		r.SetConfirmation(r.Say("Some requests were not accepted. Check their notes below."))
 	}
 	return "", err
 }

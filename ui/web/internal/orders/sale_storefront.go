@@ -40,20 +40,20 @@ func showStorefrontForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "storefront-edit", Title: "Edit texts and logo", Data: front, Style: "sales"}, err
 }
 
-func editStorefront(v *kit.Request) (string, error) {
+func editStorefront(r *kit.Request) (string, error) {
 	cmd := sales.EditStorefront{
-		Name: v.Edited("name"), Tagline: v.Edited("tagline"), Colour: v.Edited("colour"),
-		Language: v.Edited("language"), Contact: v.Edited("contact"), Pickup: v.Edited("pickup"),
-		Legal: v.Edited("legal"), Privacy: v.Edited("privacy"),
+		Name: r.Edited("name"), Tagline: r.Edited("tagline"), Colour: r.Edited("colour"),
+		Language: r.Edited("language"), Contact: r.Edited("contact"), Pickup: r.Edited("pickup"),
+		Legal: r.Edited("legal"), Privacy: r.Edited("privacy"),
 	}
-	if len(v.Picture) > 0 || v.Typed("no-logo") != "" {
-		cmd.Logo = new(append([]byte{}, v.Picture...)) // nil would be sent as no change
+	if len(r.Picture) > 0 || r.Typed("no-logo") != "" {
+		cmd.Logo = new(append([]byte{}, r.Picture...)) // nil would be sent as no change
 	}
-	next, err := v.SignAndConfirm(cmd, v.Say("Saved. The storefront changes once this is confirmed."), storefrontPath)
+	next, err := r.SignAndConfirm(cmd, r.Say("Saved. The storefront changes once this is confirmed."), storefrontPath)
 	return next, kit.IgnoreUnchanged(err)
 }
 
-func setPrepay(v *kit.Request) (string, error) {
-	next, err := v.Sign(sales.EditStorefront{Prepay: new(v.Typed("prepay") != "")})
+func setPrepay(r *kit.Request) (string, error) {
+	next, err := r.Sign(sales.EditStorefront{Prepay: new(r.Typed("prepay") != "")})
 	return next, kit.IgnoreUnchanged(err)
 }

@@ -20,20 +20,20 @@ const storefrontPreviewPath = "/storefront/preview"
 // photos and styles that follow come from that build.
 func servePreview(s *kit.Server, mux *http.ServeMux) {
 	var latest atomic.Pointer[storefront.Site]
-	mux.HandleFunc("GET "+storefrontPreviewPath+"/", func(w http.ResponseWriter, r *http.Request) {
-		v := s.NewRequest(w, r)
-		if v.Backend == nil {
-			s.NotFound(w, r)
+	mux.HandleFunc("GET "+storefrontPreviewPath+"/", func(w http.ResponseWriter, req *http.Request) {
+		r := s.NewRequest(w, req)
+		if r.Backend == nil {
+			s.NotFound(w, req)
 			return
 		}
-		if kind := path.Ext(r.URL.Path); kind == "" || kind == ".html" || latest.Load() == nil {
-			content, err := api.Call(r.Context(), v.Backend.Client, ordersapi.PublicSiteRoute, api.Nothing{})
+		if kind := path.Ext(req.URL.Path); kind == "" || kind == ".html" || latest.Load() == nil {
+			content, err := api.Call(req.Context(), r.Backend.Client, ordersapi.PublicSiteRoute, api.Nothing{})
 			if err != nil {
-				v.ShowError(allapi.Status{}, v.LocalizeError(err))
+				r.ShowError(allapi.Status{}, r.LocalizeError(err))
 				return
 			}
-			latest.Store(storefront.Preview(content, v.Backend.Node.Photo))
+			latest.Store(storefront.Preview(content, r.Backend.Node.Photo))
 		}
-		http.StripPrefix(storefrontPreviewPath, latest.Load()).ServeHTTP(w, r)
+		http.StripPrefix(storefrontPreviewPath, latest.Load()).ServeHTTP(w, req)
 	})
 }

@@ -74,8 +74,8 @@ func showShop(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "shop", Title: "Shop", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr)
 }
 
-func takenGoods(v *kit.Request) (cmd orders.TakeFromShelf) {
-	for _, f := range v.PostedFields() {
+func takenGoods(r *kit.Request) (cmd orders.TakeFromShelf) {
+	for _, f := range r.PostedFields() {
 		if code, ok := strings.CutPrefix(f.Name, quantityPrefix); ok && strings.TrimSpace(f.Value) != "" {
 			cmd.Items = append(cmd.Items, orders.TakenItem{Code: code, Quantity: f.Value})
 		}
@@ -83,12 +83,12 @@ func takenGoods(v *kit.Request) (cmd orders.TakeFromShelf) {
 	return cmd
 }
 
-func reviewBooking(v *kit.Request) (string, error) { return v.Review(takenGoods(v), nil) }
+func reviewBooking(r *kit.Request) (string, error) { return r.Review(takenGoods(r), nil) }
 
-func bookGoods(v *kit.Request) (string, error) {
-	cmd := takenGoods(v)
-	cmd.Total, cmd.Unit = v.Typed("total"), v.Typed("unit")
-	return v.SignAndOpen("/shop/bookings/", cmd)
+func bookGoods(r *kit.Request) (string, error) {
+	cmd := takenGoods(r)
+	cmd.Total, cmd.Unit = r.Typed("total"), r.Typed("unit")
+	return r.SignAndOpen("/shop/bookings/", cmd)
 }
 
 func showBooking(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -110,25 +110,25 @@ func showShelfStock(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "shop-stock", Title: "Stock", Data: d, Style: "shop"}, cmp.Or(err, bookingsErr, lawsErr)
 }
 
-func saveShelfItem(v *kit.Request) (string, error) {
+func saveShelfItem(r *kit.Request) (string, error) {
 	item := orders.ShelfItem{
-		Code: v.Typed("code"), Name: v.EditedText("name"), Weighed: v.Typed("weighed") != "",
-		Price: v.EditedText("price"), Add: v.Typed("add"), Counted: v.Typed("counted"),
-		Per: v.EditedText("per"), Unit: v.EditedText("currency"),
+		Code: r.Typed("code"), Name: r.EditedText("name"), Weighed: r.Typed("weighed") != "",
+		Price: r.EditedText("price"), Add: r.Typed("add"), Counted: r.Typed("counted"),
+		Per: r.EditedText("per"), Unit: r.EditedText("currency"),
 	}
 	if item.Per != "" || item.Unit != "" { // the price on the form is meant for them, even if it was not edited
-		item.Price = v.Typed("price")
+		item.Price = r.Typed("price")
 	}
-	return stockShelf(v, item)
+	return stockShelf(r, item)
 }
 
-func removeShelfItem(v *kit.Request) (string, error) {
-	return stockShelf(v, orders.ShelfItem{Code: v.Typed("code"), Remove: true})
+func removeShelfItem(r *kit.Request) (string, error) {
+	return stockShelf(r, orders.ShelfItem{Code: r.Typed("code"), Remove: true})
 }
 
-func stockShelf(v *kit.Request, item orders.ShelfItem) (string, error) {
-	cmd := orders.StockShelf{Items: []orders.ShelfItem{item}, Unit: v.Typed("unit"), Fund: v.EditedText("fund")}
-	return v.SignAndConfirm(cmd, v.Say("Stock updated."), "/shop/stock")
+func stockShelf(r *kit.Request, item orders.ShelfItem) (string, error) {
+	cmd := orders.StockShelf{Items: []orders.ShelfItem{item}, Unit: r.Typed("unit"), Fund: r.EditedText("fund")}
+	return r.SignAndConfirm(cmd, r.Say("Stock updated."), "/shop/stock")
 }
 
 // maxLabels is the number of labels on one page.

@@ -36,12 +36,12 @@ func showQRCode(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // scanPaymentCode opens the form that the code in the posted image prepares.
-func scanPaymentCode(v *kit.Request) (string, error) {
-	text, err := shared.ScannedText(v)
+func scanPaymentCode(r *kit.Request) (string, error) {
+	text, err := shared.ScannedText(r)
 	if err != nil {
 		return "", err
 	}
-	c, err := kit.Call(v, ordersapi.ReadCodeRoute, ordersapi.ReadCodeRequest{Text: text})
+	c, err := kit.Call(r, ordersapi.ReadCodeRoute, ordersapi.ReadCodeRequest{Text: text})
 	switch {
 	case err != nil:
 		return "", err
@@ -52,7 +52,7 @@ func scanPaymentCode(v *kit.Request) (string, error) {
 	}
 	form := url.Values{"to": {c.To.ID.String()}, "unit": {c.Unit}}
 	if c.Amount != "" {
-		form.Set("amount", v.AmountInput(c.Amount, c.Unit))
+		form.Set("amount", r.AmountInput(c.Amount, c.Unit))
 	}
 	if c.For != nil {
 		form.Set("for", c.For.String())

@@ -68,20 +68,20 @@ func showShift(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "shift", Title: "{0}", TitleArg: all.Dates[0].Title, Data: d, Live: "dates"}, err
 }
 
-func openShift(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[work.OpenShift](v, kit.NoID)
+func openShift(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[work.OpenShift](r, kit.NoID)
 	if err != nil {
 		return "", err
 	}
-	cmd.Start = v.Typed("day") + " " + cmd.Start
-	return v.SignAndOpen("/shifts/", cmd)
+	cmd.Start = r.Typed("day") + " " + cmd.Start
+	return r.SignAndOpen("/shifts/", cmd)
 }
 
-func confirmShift(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[work.ConfirmShift](v, kit.NoID)
+func confirmShift(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[work.ConfirmShift](r, kit.NoID)
 	if err != nil {
 		return "", err
 	}
-	cmd.Attended = slices.DeleteFunc(slices.Clone(v.PostForm["who"]), func(who string) bool { return who == "" })
-	return v.Sign(cmd)
+	cmd.Attended = slices.DeleteFunc(slices.Clone(r.PostForm["who"]), func(who string) bool { return who == "" })
+	return r.Sign(cmd)
 }

@@ -35,39 +35,39 @@ func showShiftEdit(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "shift-edit", Title: "Edit shift", Data: d}, err
 }
 
-func editShift(v *kit.Request) (string, error) {
-	cmd := work.EditShift{Title: v.Edited("title"), Note: v.Edited("note")}
+func editShift(r *kit.Request) (string, error) {
+	cmd := work.EditShift{Title: r.Edited("title"), Note: r.Edited("note")}
 	numbers := map[string]*uint32{}
 	for _, field := range []string{"places", "points", "add", "every"} {
-		n, err := v.OptionalNumber(field)
+		n, err := r.OptionalNumber(field)
 		if err != nil {
 			return "", err
 		}
 		numbers[field] = new(uint32(n))
 	}
-	if v.Edited("places") != nil {
+	if r.Edited("places") != nil {
 		cmd.Places = numbers["places"]
 	}
-	if v.Edited("points") != nil {
+	if r.Edited("points") != nil {
 		cmd.Points = numbers["points"]
 	}
 	cmd.Add, cmd.Every = *numbers["add"], *numbers["every"]
-	return signShiftEdit(v, cmd)
+	return signShiftEdit(r, cmd)
 }
 
-func moveShiftDate(v *kit.Request) (string, error) {
-	date, err := v.OptionalNumber("date")
+func moveShiftDate(r *kit.Request) (string, error) {
+	date, err := r.OptionalNumber("date")
 	if err != nil {
 		return "", err
 	}
-	return signShiftEdit(v, work.EditShift{
-		Date: uint32(date), Start: v.Typed("day") + " " + v.Typed("start"), End: v.Typed("end"),
-		Later: v.Typed("later") != "",
+	return signShiftEdit(r, work.EditShift{
+		Date: uint32(date), Start: r.Typed("day") + " " + r.Typed("start"), End: r.Typed("end"),
+		Later: r.Typed("later") != "",
 	})
 }
 
-func signShiftEdit(v *kit.Request, cmd work.EditShift) (string, error) {
-	cmd.Shift = v.PathValue("id")
-	next, err := v.SignAndConfirm(cmd, v.Say("Shift saved. Everyone who signed up is notified."), "/shifts/"+cmd.Shift)
+func signShiftEdit(r *kit.Request, cmd work.EditShift) (string, error) {
+	cmd.Shift = r.PathValue("id")
+	next, err := r.SignAndConfirm(cmd, r.Say("Shift saved. Everyone who signed up is notified."), "/shifts/"+cmd.Shift)
 	return next, kit.IgnoreUnchanged(err)
 }

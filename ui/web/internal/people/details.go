@@ -20,11 +20,11 @@ func showPrivateDetails(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "private-details", Title: "Private details", Data: d, Style: "messages"}, err
 }
 
-func savePrivateDetails(v *kit.Request) (string, error) {
-	next, err := v.SignAndConfirm(people.SavePrivateDetails{
-		Who: v.PathValue("id"), LegalName: v.Edited("legal-name"), Address: v.Edited("address"),
-		Phone: v.Edited("phone"), Email: v.Edited("email"), Notes: v.Edited("notes"),
-	}, v.Say("The private details are saved."), "")
+func savePrivateDetails(r *kit.Request) (string, error) {
+	next, err := r.SignAndConfirm(people.SavePrivateDetails{
+		Who: r.PathValue("id"), LegalName: r.Edited("legal-name"), Address: r.Edited("address"),
+		Phone: r.Edited("phone"), Email: r.Edited("email"), Notes: r.Edited("notes"),
+	}, r.Say("The private details are saved."), "")
 	return next, kit.IgnoreUnchanged(err)
 }
 

@@ -132,14 +132,14 @@ func (f peopleHelpers) ScopeLabel(scope string) template.HTML {
 }
 
 // postedLimits reads the totals whose fields' names start with prefix.
-func postedLimits(v *kit.Request, prefix string) (limits []string, err error) {
-	err = v.ReadView(func(pr *api.Presenter) error {
+func postedLimits(r *kit.Request, prefix string) (limits []string, err error) {
+	err = r.ReadView(func(pr *api.Presenter) error {
 		for _, code := range view.Units(pr.State) {
 			name := prefix + "limit-" + code
-			if v.Typed(name) == "" {
+			if r.Typed(name) == "" {
 				continue
 			}
-			u, n, err := command.ReadAmount(pr.State, v.Typed(name), code)
+			u, n, err := command.ReadAmount(pr.State, r.Typed(name), code)
 			if err != nil {
 				return reason.New("helper/limit", name, err)
 			}
@@ -150,67 +150,67 @@ func postedLimits(v *kit.Request, prefix string) (limits []string, err error) {
 	return limits, err
 }
 
-func postedPowers(v *kit.Request) (p people.Powers, err error) {
-	if p.May = v.PostForm["may"]; len(p.May) == 0 {
+func postedPowers(r *kit.Request) (p people.Powers, err error) {
+	if p.May = r.PostForm["may"]; len(p.May) == 0 {
 		return p, reason.New("helper/no-scope")
 	}
-	p.Limits, err = postedLimits(v, "")
+	p.Limits, err = postedLimits(r, "")
 	return p, err
 }
 
-func addHelper(v *kit.Request) (string, error) {
-	p, err := postedPowers(v)
+func addHelper(r *kit.Request) (string, error) {
+	p, err := postedPowers(r)
 	if err != nil {
 		return "", err
 	}
-	cmd := people.AddHelper{Helper: v.Typed("helper"), Of: v.PathValue("id"), Powers: p}
-	return v.SignAndConfirm(cmd, v.Say("The helper can now use this account."), "")
+	cmd := people.AddHelper{Helper: r.Typed("helper"), Of: r.PathValue("id"), Powers: p}
+	return r.SignAndConfirm(cmd, r.Say("The helper can now use this account."), "")
 }
 
-func renewHelper(v *kit.Request) (string, error) {
-	cmd := people.RenewHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
-	return v.SignAndConfirm(cmd, v.Say("The whole total is available again."), "")
+func renewHelper(r *kit.Request) (string, error) {
+	cmd := people.RenewHelper{Helper: r.Typed("key"), Of: r.PathValue("id")}
+	return r.SignAndConfirm(cmd, r.Say("The whole total is available again."), "")
 }
 
-func removeHelper(v *kit.Request) (string, error) {
-	cmd := people.RemoveHelper{Helper: v.Typed("key"), Of: v.PathValue("id")}
-	done := v.Say("The helper was removed. Their baskets, standing orders and deals remain.")
-	_ = v.ReadView(func(pr *api.Presenter) error { // the command reports the same errors
+func removeHelper(r *kit.Request) (string, error) {
+	cmd := people.RemoveHelper{Helper: r.Typed("key"), Of: r.PathValue("id")}
+	done := r.Say("The helper was removed. Their baskets, standing orders and deals remain.")
+	_ = r.ReadView(func(pr *api.Presenter) error { // the command reports the same errors
 		owner, _ := pr.FindPerson(cmd.Of)
 		if people := pr.State.People; people.WithoutDevice(owner.ID) && people.Has(member.TurnoverOfHelpers) {
-			done = v.Say("The helper was removed. Their baskets and deals remain, " +
+			done = r.Say("The helper was removed. Their baskets and deals remain, " +
 				"but another helper must save their standing orders again.")
 		}
 		return nil
 	})
-	return v.SignAndConfirm(cmd, done, "")
+	return r.SignAndConfirm(cmd, done, "")
 }
 
-func countersign(v *kit.Request) (string, error) {
-	return v.SignAndOpen("/payments/", payments.Accept{Payment: v.Typed("id")})
+func countersign(r *kit.Request) (string, error) {
+	return r.SignAndOpen("/payments/", payments.Accept{Payment: r.Typed("id")})
 }
 
-func changeMember(v *kit.Request) (string, error) {
-	cmd, err := kit.DecodeForm[people.ChangeMember](v, "who")
+func changeMember(r *kit.Request) (string, error) {
+	cmd, err := kit.DecodeForm[people.ChangeMember](r, "who")
 	if err != nil {
 		return "", err
 	}
-	return v.SignAndConfirm(cmd, v.Say("You have signed the change."), "")
+	return r.SignAndConfirm(cmd, r.Say("You have signed the change."), "")
 }
 
-func objectToLink(v *kit.Request) (string, error) {
-	return v.Sign(people.ObjectToLink{Who: v.PathValue("id"), Withdraw: v.Typed("withdraw") != ""})
+func objectToLink(r *kit.Request) (string, error) {
+	return r.Sign(people.ObjectToLink{Who: r.PathValue("id"), Withdraw: r.Typed("withdraw") != ""})
 }
 
 // inviteHousehold creates the invitation, which the page for invitations then shows.
-func inviteHousehold(v *kit.Request) (string, error) {
-	limits, err := postedLimits(v, householdPrefix)
+func inviteHousehold(r *kit.Request) (string, error) {
+	limits, err := postedLimits(r, householdPrefix)
 	if err != nil {
 		return "", err
 	}
-	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, peopleapi.InviteHouseholdRoute,
+	made, err := api.Call(r.IdempotentContext(), r.Backend.Client, peopleapi.InviteHouseholdRoute,
 		people.Powers{Limits: limits})
-	v.PostForm.Set("code", made.Code)
+	r.PostForm.Set("code", made.Code)
 	return kit.ShowAgain, err
 }
 
@@ -218,10 +218,10 @@ func showDevicelessForm(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "helper-propose", Title: "Add members without a device", Data: newMemberChoices(pr)}, nil
 }
 
-func proposeDeviceless(v *kit.Request) (_ string, err error) {
-	cmd := people.ProposeWithoutDevice{Names: v.TypedLines("names"), Helpers: []string{v.Typed("helper")}}
-	if cmd.Powers, err = postedPowers(v); err != nil {
+func proposeDeviceless(r *kit.Request) (_ string, err error) {
+	cmd := people.ProposeWithoutDevice{Names: r.TypedLines("names"), Helpers: []string{r.Typed("helper")}}
+	if cmd.Powers, err = postedPowers(r); err != nil {
 		return "", err
 	}
-	return v.Propose(cmd.Titled(v.Language.Say("New members without a device")), "/helpers")
+	return r.Propose(cmd.Titled(r.Language.Say("New members without a device")), "/helpers")
 }

@@ -13,8 +13,8 @@ func showJoining(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 }
 
 // answerQuestions keeps the promise of the form that was shown, even if the bylaws have changed since.
-func answerQuestions(v *kit.Request) (string, error) {
-	return v.Sign(people.AnswerQuestions{Text: v.Typed("text"), Private: v.Typed("private") != ""})
+func answerQuestions(r *kit.Request) (string, error) {
+	return r.Sign(people.AnswerQuestions{Text: r.Typed("text"), Private: r.Typed("private") != ""})
 }
 
 // profilesPage is a page of the profiles that match a search.
@@ -47,9 +47,9 @@ func editProfile(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "profile", Title: "Your profile", Data: d}, err
 }
 
-func saveProfile(v *kit.Request) (string, error) {
-	_, err := v.Do(people.SaveProfile{
-		Bio: v.Edited("bio"), Skills: v.Edited("skills"), Contact: v.Edited("contact"),
+func saveProfile(r *kit.Request) (string, error) {
+	_, err := r.Do(people.SaveProfile{
+		Bio: r.Edited("bio"), Skills: r.Edited("skills"), Contact: r.Edited("contact"),
 	})
 	return "/people/profiles", err
 }

@@ -139,27 +139,27 @@ func readInvitation(v kit.Translator, pr *api.Presenter, code string) (*invitati
 }
 
 // createInvitation creates an invitation and shows it in the response, without a redirect. See [invitationCode].
-func createInvitation(v *kit.Request) (string, error) {
-	q := peopleapi.InviteRequest{Uses: 1, Device: v.Typed("device") != "", Of: v.Typed("who")}
-	q.WithPhrase = v.Typed("with-phrase") != ""
+func createInvitation(r *kit.Request) (string, error) {
+	q := peopleapi.InviteRequest{Uses: 1, Device: r.Typed("device") != "", Of: r.Typed("who")}
+	q.WithPhrase = r.Typed("with-phrase") != ""
 	if !q.Device && q.Of == "" {
 		var err error
-		if q.Uses, err = typedCount(v, "uses", 1); err != nil {
+		if q.Uses, err = typedCount(r, "uses", 1); err != nil {
 			return "", err
 		}
-		days, err := typedCount(v, "days", 0)
+		days, err := typedCount(r, "days", 0)
 		if err != nil {
 			return "", err
 		}
 		q.Hours, q.Asks = days*24, true // someone must compare the verification code
 	}
-	made, err := api.Call(v.IdempotentContext(), v.Backend.Client, peopleapi.InviteRoute, q)
+	made, err := api.Call(r.IdempotentContext(), r.Backend.Client, peopleapi.InviteRoute, q)
 	if err != nil {
 		return "", err
 	}
-	v.PostForm.Set("code", made.Code)
-	if v.Typed("show") == "poster" {
-		return makePoster(v)
+	r.PostForm.Set("code", made.Code)
+	if r.Typed("show") == "poster" {
+		return makePoster(r)
 	}
 	return kit.ShowAgain, nil
 }
@@ -168,8 +168,8 @@ func createInvitation(v *kit.Request) (string, error) {
 const maxTypedCount = 3650
 
 // typedCount parses a field as a positive integer. It returns fallback if the field is empty.
-func typedCount(v *kit.Request, field string, fallback int) (int, error) {
-	typed := v.Typed(field)
+func typedCount(r *kit.Request, field string, fallback int) (int, error) {
+	typed := r.Typed(field)
 	if typed == "" {
 		return fallback, nil
 	}
@@ -182,9 +182,9 @@ func typedCount(v *kit.Request, field string, fallback int) (int, error) {
 
 // keepingCode wraps an action so that a code posted with it stays on screen. A redirect would lose the code.
 func keepingCode(action func(*kit.Request) (string, error)) func(*kit.Request) (string, error) {
-	return func(v *kit.Request) (string, error) {
-		next, err := action(v)
-		if v.Typed("code") != "" {
+	return func(r *kit.Request) (string, error) {
+		next, err := action(r)
+		if r.Typed("code") != "" {
 			next = kit.ShowAgain
 		}
 		return next, err
@@ -192,9 +192,9 @@ func keepingCode(action func(*kit.Request) (string, error)) func(*kit.Request) (
 }
 
 // RevokeInvitation revokes an invitation.
-func RevokeInvitation(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(people.TakeBackInvite{Invite: v.Typed("invite")},
-		v.Say("Invitation revoked. It can no longer be used."), "")
+func RevokeInvitation(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(people.TakeBackInvite{Invite: r.Typed("invite")},
+		r.Say("Invitation revoked. It can no longer be used."), "")
 }
 
 // UsesLeft returns how many more people can join with an invitation.

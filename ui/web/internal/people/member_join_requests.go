@@ -31,11 +31,11 @@ func joinRequests(pr *api.Presenter) (requestList, error) {
 
 // ApproveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
 // With the field "member", it also takes the step towards membership that the card announced.
-func ApproveRequest(v *kit.Request) (string, error) {
-	cmd := people.Admit{Who: v.Typed("id"), Sure: v.Typed("sure") != ""}
+func ApproveRequest(r *kit.Request) (string, error) {
+	cmd := people.Admit{Who: r.Typed("id"), Sure: r.Typed("sure") != ""}
 	var approved peopleapi.Newcomer
 	var isAdmin bool
-	err := v.ReadView(func(pr *api.Presenter) error {
+	err := r.ReadView(func(pr *api.Presenter) error {
 		pending, err := joinRequests(pr)
 		for _, request := range pending.Requests {
 			if request.ID.String() == cmd.Who {
@@ -46,16 +46,16 @@ func ApproveRequest(v *kit.Request) (string, error) {
 	})
 	var made api.CommandResult
 	if err == nil {
-		made, err = v.Do(cmd)
+		made, err = r.Do(cmd)
 	}
 	switch {
 	case err != nil || approved.Name == "": // without a pending request, the form was sent twice
-	case v.Typed("member") != "" && approved.Membership != "" && made.Admitted != nil:
-		v.SetConfirmation(advanceMembership(v, *made.Admitted))
+	case r.Typed("member") != "" && approved.Membership != "" && made.Admitted != nil:
+		r.SetConfirmation(advanceMembership(r, *made.Admitted))
 	case isAdmin:
-		v.SetConfirmation(describeApproval(v, approved))
+		r.SetConfirmation(describeApproval(r, approved))
 	default:
-		v.SetConfirmation(v.Say("The request from {0} was forwarded to the membership admins.",
+		r.SetConfirmation(r.Say("The request from {0} was forwarded to the membership admins.",
 			kit.Isolated(approved.Name)))
 	}
 	return "", err
@@ -63,7 +63,7 @@ func ApproveRequest(v *kit.Request) (string, error) {
 
 // advanceMembership supports a new guest's membership, and says how far that has got. A failure is no error of the
 // form, because the admission stands.
-func advanceMembership(v *kit.Request, guest api.Who) template.HTML {
+func advanceMembership(r *kit.Request, guest api.Who) template.HTML {
 	name := kit.Isolated(guest.Name)
 	var endorses, isMember, confirmed bool
 	read := func(pr *api.Presenter) error {
@@ -73,41 +73,41 @@ func advanceMembership(v *kit.Request, guest api.Who) template.HTML {
 		isMember, confirmed = now.Status == member.StatusMember, committed.Status == member.StatusMember
 		return nil
 	}
-	err := v.ReadView(read)
+	err := r.ReadView(read)
 	if err == nil && !isMember { // someone from an earlier co-op is one already
-		v.PostForm.Del(kit.TokenField) // the node accepts it for one command only
-		err = cmp.Or(supportGuest(v, guest.ID.String(), endorses), v.ReadView(read))
+		r.PostForm.Del(kit.TokenField) // the node accepts it for one command only
+		err = cmp.Or(supportGuest(r, guest.ID.String(), endorses), r.ReadView(read))
 	}
 	switch {
 	case err != nil:
-		return v.Say("{0} has joined as a guest, but is not a member yet: {1}", name, v.LocalizeError(err).Text)
+		return r.Say("{0} has joined as a guest, but is not a member yet: {1}", name, r.LocalizeError(err).Text)
 	case confirmed:
-		return v.Say("{0} has joined and is now a member.", name)
+		return r.Say("{0} has joined and is now a member.", name)
 	case isMember:
-		return v.Say("{0} has joined. Their membership is pending until it is confirmed.", name)
+		return r.Say("{0} has joined. Their membership is pending until it is confirmed.", name)
 	case endorses:
-		return v.Say("{0} has joined as a guest, and needs more endorsements to become a member.", name)
+		return r.Say("{0} has joined as a guest, and needs more endorsements to become a member.", name)
 	}
-	return v.Say("{0} has joined as a guest. The vote on their membership has started, and you voted yes.", name)
+	return r.Say("{0} has joined as a guest. The vote on their membership has started, and you voted yes.", name)
 }
 
 // supportGuest endorses a guest, or else proposes them as a member and votes yes.
-func supportGuest(v *kit.Request, guest string, endorse bool) error {
+func supportGuest(r *kit.Request, guest string, endorse bool) error {
 	if endorse {
-		_, err := v.Do(people.Endorse{Who: guest})
+		_, err := r.Do(people.Endorse{Who: guest})
 		return err
 	}
-	made, err := proposeAsMembers(v, []string{guest})
+	made, err := proposeAsMembers(r, []string{guest})
 	if err == nil {
-		_, err = v.Do(decide.CastBallot{Proposal: made.ID.String(), Choices: []string{"yes"}})
+		_, err = r.Do(decide.CastBallot{Proposal: made.ID.String(), Choices: []string{"yes"}})
 	}
 	return err
 }
 
 // describeApproval says what an approved request has made of the applicant.
-func describeApproval(v *kit.Request, request peopleapi.Newcomer) template.HTML {
+func describeApproval(r *kit.Request, request peopleapi.Newcomer) template.HTML {
 	var partner, awaitsLink bool
-	_ = v.ReadView(func(pr *api.Presenter) error { // without a view, the general sentence will do
+	_ = r.ReadView(func(pr *api.Presenter) error { // without a view, the general sentence will do
 		people := pr.State.People
 		device, _ := people.Devices.Get(request.ID)
 		guest, _ := people.Members.Get(device.Member)
@@ -118,20 +118,20 @@ func describeApproval(v *kit.Request, request peopleapi.Newcomer) template.HTML 
 	name := kit.Isolated(request.Name)
 	switch {
 	case awaitsLink:
-		return v.Say("{0} has joined. Another membership admin, treasurer or auditor must now link their account.",
+		return r.Say("{0} has joined. Another membership admin, treasurer or auditor must now link their account.",
 			name)
 	case partner:
-		return v.Say("{0} has joined, and shares the account of their household.", name)
+		return r.Say("{0} has joined, and shares the account of their household.", name)
 	}
-	return v.Say("{0} has joined as a guest, and cannot vote or use credit until they become a member.", name)
+	return r.Say("{0} has joined as a guest, and cannot vote or use credit until they become a member.", name)
 }
 
 // RefuseRequest refuses a join or recovery request on this computer.
-func RefuseRequest(v *kit.Request) (string, error) {
-	refused, err := kit.Call(v, peopleapi.RefuseRoute, peopleapi.RefuseRequest{Who: v.Typed("id")})
+func RefuseRequest(r *kit.Request) (string, error) {
+	refused, err := kit.Call(r, peopleapi.RefuseRoute, peopleapi.RefuseRequest{Who: r.Typed("id")})
 	if err == nil {
-		v.SetConfirmation(v.Say("You refused the request from {0}.", kit.Isolated(refused.Name)) + " " +
-			v.Say("If an invitation has reached the wrong person, it can be revoked under People › Invitations."))
+		r.SetConfirmation(r.Say("You refused the request from {0}.", kit.Isolated(refused.Name)) + " " +
+			r.Say("If an invitation has reached the wrong person, it can be revoked under People › Invitations."))
 	}
 	return "", err
 }

@@ -132,9 +132,9 @@ func showPerson(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 }
 
 // forgetProfile records that a former member has asked for their profile to be erased.
-func forgetProfile(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(people.ForgetProfile{Who: v.PathValue("id")},
-		v.Say("The profile will be erased once the tellers have synced."), "")
+func forgetProfile(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(people.ForgetProfile{Who: r.PathValue("id")},
+		r.Say("The profile will be erased once the tellers have synced."), "")
 }
 
 // proposalLink leads to the form for a proposal about a person.

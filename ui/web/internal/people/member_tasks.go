@@ -40,26 +40,26 @@ func wordNewGuestsTask(f kit.Frame, c *kit.TaskCard) {
 }
 
 // ProposeGuests opens one proposal to make members of the guests whom the task named.
-func ProposeGuests(v *kit.Request) (string, error) {
-	cmd, err := membersProposal(v, v.PostForm["who"])
+func ProposeGuests(r *kit.Request) (string, error) {
+	cmd, err := membersProposal(r, r.PostForm["who"])
 	if err != nil {
 		return "", err
 	}
-	return v.Propose(cmd, kit.PeopleMenu)
+	return r.Propose(cmd, kit.PeopleMenu)
 }
 
-func membersProposal(v *kit.Request, guests []string) (cmd decide.OpenProposal, err error) {
-	err = v.ReadView(func(at *api.Presenter) (err error) {
+func membersProposal(r *kit.Request, guests []string) (cmd decide.OpenProposal, err error) {
+	err = r.ReadView(func(at *api.Presenter) (err error) {
 		cmd, err = allapi.MembersProposal(at, guests)
 		return err
 	})
 	return cmd, err
 }
 
-func proposeAsMembers(v *kit.Request, guests []string) (api.CommandResult, error) {
-	cmd, err := membersProposal(v, guests)
+func proposeAsMembers(r *kit.Request, guests []string) (api.CommandResult, error) {
+	cmd, err := membersProposal(r, guests)
 	if err != nil {
 		return api.CommandResult{}, err
 	}
-	return v.Do(cmd)
+	return r.Do(cmd)
 }

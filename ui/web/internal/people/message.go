@@ -91,9 +91,9 @@ func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 	return out, nil
 }
 
-func muteMessages(v *kit.Request) (string, error) {
-	_, err := kit.Call(v, peopleapi.MuteMessagesRoute,
-		peopleapi.MuteRequest{Who: v.PathValue("id"), Unmute: v.Typed("do") == "unmute"})
+func muteMessages(r *kit.Request) (string, error) {
+	_, err := kit.Call(r, peopleapi.MuteMessagesRoute,
+		peopleapi.MuteRequest{Who: r.PathValue("id"), Unmute: r.Typed("do") == "unmute"})
 	return "", err
 }
 

@@ -47,9 +47,9 @@ func showMoveIn(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // previewMove keeps the import that the form describes for the page. An account whose field is empty is left for
 // later, or becomes that of a member without a device.
-func previewMove(v *kit.Request) (string, error) {
-	file, err := shared.PostedImportFile(v, func([]byte) (int64, error) {
-		source, _ := movein.ParseSource(v.Typed("from")) // the preview refuses an unknown one
+func previewMove(r *kit.Request) (string, error) {
+	file, err := shared.PostedImportFile(r, func([]byte) (int64, error) {
+		source, _ := movein.ParseSource(r.Typed("from")) // the preview refuses an unknown one
 		maxBytes, tooLarge := source.Limit()
 		return int64(maxBytes), tooLarge
 	})
@@ -57,46 +57,46 @@ func previewMove(v *kit.Request) (string, error) {
 		return "", err
 	}
 	cmd := service.MoveIn{
-		From: v.Typed("from"), File: file, Layout: shared.PostedLayout(v), Unit: v.Typed("unit"),
-		Supplier: v.Typed("supplier"), Assign: map[string]string{}, Details: v.Typed("details") != "",
-		Day: v.Typed("day"),
+		From: r.Typed("from"), File: file, Layout: shared.PostedLayout(r), Unit: r.Typed("unit"),
+		Supplier: r.Typed("supplier"), Assign: map[string]string{}, Details: r.Typed("details") != "",
+		Day: r.Typed("day"),
 	}
 	nobody := "-"
-	if cmd.WithoutDevice = v.Typed("without-device") != ""; cmd.WithoutDevice {
+	if cmd.WithoutDevice = r.Typed("without-device") != ""; cmd.WithoutDevice {
 		nobody = "+"
 	}
-	if cmd.WithoutDevice && v.Typed("helper") != "" {
-		cmd.Helpers = []string{v.Typed("helper")}
-		cmd.Powers, err = postedPowers(v)
+	if cmd.WithoutDevice && r.Typed("helper") != "" {
+		cmd.Helpers = []string{r.Typed("helper")}
+		cmd.Powers, err = postedPowers(r)
 	}
-	for _, f := range v.PostedFields() {
+	for _, f := range r.PostedFields() {
 		key, ok := strings.CutPrefix(f.Name, "whose-")
 		if who := strings.TrimSpace(f.Value); ok && (who != "" || cmd.Assign[key] == "") {
 			cmd.Assign[key] = cmp.Or(who, nobody)
 		}
 	}
-	v.Result = cmd
+	r.Result = cmd
 	return kit.ShowAgain, err
 }
 
 // importMove signs the import. Repeating it signs nothing, because the rows are then known.
-func importMove(v *kit.Request) (string, error) {
-	if _, err := previewMove(v); err != nil {
+func importMove(r *kit.Request) (string, error) {
+	if _, err := previewMove(r); err != nil {
 		return "", err
 	}
-	q := allapi.MoveInRequest{MoveIn: v.Result.(service.MoveIn)}
-	done, err := api.Call(context.WithoutCancel(v.Context()), v.Backend.Client, allapi.MoveInRoute, q)
+	q := allapi.MoveInRequest{MoveIn: r.Result.(service.MoveIn)}
+	done, err := api.Call(context.WithoutCancel(r.Context()), r.Backend.Client, allapi.MoveInRoute, q)
 	switch {
 	case err != nil:
 		return "", err
 	case len(done.IDs) == 0:
-		v.SetConfirmation(v.Say("There was nothing new to import."))
+		r.SetConfirmation(r.Say("There was nothing new to import."))
 		return moveInPath, nil
 	case done.Proposals > 0:
-		v.SetConfirmation(v.Say("The balances will move once the members have voted for them."))
+		r.SetConfirmation(r.Say("The balances will move once the members have voted for them."))
 		return kit.DecisionsMenu, nil
 	}
-	v.SetConfirmation(v.Say("The file is imported."))
+	r.SetConfirmation(r.Say("The file is imported."))
 	return map[movein.Kind]string{
 		movein.KindHistory: kit.DecisionsMenu, movein.KindListings: kit.OffersMenu, movein.KindArticles: "/suppliers",
 		movein.KindBalances: allDetailsPath,

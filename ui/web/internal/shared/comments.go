@@ -18,32 +18,32 @@ func WithComments(own kit.Actions) kit.Actions {
 }
 
 // postComment posts a comment on the subject of the page.
-func postComment(v *kit.Request) (string, error) {
-	return v.SignAndOpen("#c-", market.Comment{About: v.PathValue("id"), Text: v.Typed("text")})
+func postComment(r *kit.Request) (string, error) {
+	return r.SignAndOpen("#c-", market.Comment{About: r.PathValue("id"), Text: r.Typed("text")})
 }
 
-func editComment(v *kit.Request) (string, error) {
-	id := v.Typed("id")
-	_, err := v.Do(market.EditComment{ID: id, Text: v.Typed("new")})
+func editComment(r *kit.Request) (string, error) {
+	id := r.Typed("id")
+	_, err := r.Do(market.EditComment{ID: id, Text: r.Typed("new")})
 	return "#c-" + id, err
 }
 
-func withdrawComment(v *kit.Request) (string, error) {
-	return v.Sign(market.WithdrawComment{ID: v.Typed("id")})
+func withdrawComment(r *kit.Request) (string, error) {
+	return r.Sign(market.WithdrawComment{ID: r.Typed("id")})
 }
 
 // HideContent is the action with which a moderator hides something for everyone.
-func HideContent(v *kit.Request) (string, error) {
-	return v.Sign(market.Hide{ID: v.Typed("id"), Why: v.Typed("why")})
+func HideContent(r *kit.Request) (string, error) {
+	return r.Sign(market.Hide{ID: r.Typed("id"), Why: r.Typed("why")})
 }
 
 // UnhideContent undoes [HideContent].
-func UnhideContent(v *kit.Request) (string, error) {
-	return v.Sign(market.Show{ID: v.Typed("id"), Why: v.Typed("why")})
+func UnhideContent(r *kit.Request) (string, error) {
+	return r.Sign(market.Show{ID: r.Typed("id"), Why: r.Typed("why")})
 }
 
-func hideLocally(v *kit.Request) (string, error) {
-	q := marketapi.HideRequest{ID: v.Typed("id"), Show: v.Typed("do") == "show-here"}
-	_, err := kit.Call(v, marketapi.HideRoute, q)
+func hideLocally(r *kit.Request) (string, error) {
+	q := marketapi.HideRequest{ID: r.Typed("id"), Show: r.Typed("do") == "show-here"}
+	_, err := kit.Call(r, marketapi.HideRoute, q)
 	return "", err
 }

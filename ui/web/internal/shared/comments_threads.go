@@ -54,13 +54,13 @@ func (f discussionHelpers) EmojiLabel(name string) template.HTML {
 	}[name]
 }
 
-func replyToComment(v *kit.Request) (string, error) {
-	return v.SignAndOpen("#c-", decide.Reply{Comment: v.Typed("to"), Text: v.Typed("reply")})
+func replyToComment(r *kit.Request) (string, error) {
+	return r.SignAndOpen("#c-", decide.Reply{Comment: r.Typed("to"), Text: r.Typed("reply")})
 }
 
-func reactToComment(v *kit.Request) (string, error) {
-	_, err := v.Do(decide.React{Comment: v.Typed("to"), Emoji: v.Typed("emoji")})
-	return "#c-" + v.Typed("to"), kit.IgnoreUnchanged(err)
+func reactToComment(r *kit.Request) (string, error) {
+	_, err := r.Do(decide.React{Comment: r.Typed("to"), Emoji: r.Typed("emoji")})
+	return "#c-" + r.Typed("to"), kit.IgnoreUnchanged(err)
 }
 
 // discussionHelpers has the template helpers for comments.

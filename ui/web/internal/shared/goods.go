@@ -66,7 +66,7 @@ func (f goodsHelpers) FieldLabel(field string) template.HTML {
 }
 
 // PublishListings is the action that puts listings on the public site, or takes them off.
-func PublishListings(v *kit.Request) (string, error) {
-	cmd := sales.PublishListings{Listings: v.PostForm["listing"], Private: v.Typed("do") == "unpublish"}
-	return v.SignAndConfirm(cmd, v.Say("Saved. The storefront changes once this is confirmed."), "")
+func PublishListings(r *kit.Request) (string, error) {
+	cmd := sales.PublishListings{Listings: r.PostForm["listing"], Private: r.Typed("do") == "unpublish"}
+	return r.SignAndConfirm(cmd, r.Say("Saved. The storefront changes once this is confirmed."), "")
 }

@@ -246,31 +246,31 @@ func ShowVersion(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // RestoreVersion restores a version. In a draft, edits made since the page was loaded are kept and shown. For a
 // listing that changed in the meantime, it fails.
-func RestoreVersion(v *kit.Request) (string, error) {
-	id, edit := v.PathValue("id"), v.PathValue("edit")
-	base, err := kit.PostedVersion(v)
+func RestoreVersion(r *kit.Request) (string, error) {
+	id, edit := r.PathValue("id"), r.PathValue("edit")
+	base, err := kit.PostedVersion(r)
 	if err != nil {
 		return "", err
 	}
-	keep, err := postedWordings(v)
+	keep, err := postedWordings(r)
 	if err != nil {
 		return "", err
 	}
-	if isListingPath(v) {
-		_, err := v.Do(market.EditListing{ID: id, Restore: edit, Keep: keep, Base: base})
+	if isListingPath(r) {
+		_, err := r.Do(market.EditListing{ID: id, Restore: edit, Keep: keep, Base: base})
 		return "/offers/" + id, kit.IgnoreUnchanged(err)
 	}
-	_, err = v.Do(decide.EditText{Draft: id, Restore: edit, Keep: keep, Base: base})
+	_, err = r.Do(decide.EditText{Draft: id, Restore: edit, Keep: keep, Base: base})
 	if err = kit.IgnoreUnchanged(err); err != nil {
 		return "", err
 	}
 	hasOtherEdits := false
-	err = v.ReadView(func(pr *api.Presenter) error {
+	err = r.ReadView(func(pr *api.Presenter) error {
 		now, err := decideapi.DraftRoute.Answer(pr, api.IDRequest{ID: id})
 		if err != nil {
 			return err
 		}
-		restored, err := postedRestoredText(pr, v, now.ID)
+		restored, err := postedRestoredText(pr, r, now.ID)
 		hasOtherEdits = restored != now.Text
 		return err
 	})

@@ -48,9 +48,9 @@ func findWordingChoices(pr *api.Presenter, doc record.ID, version []record.ID) (
 }
 
 // postedWordings returns the numbers of the wordings that the form has chosen.
-func postedWordings(v *kit.Request) (keep []int, err error) {
-	for v.PostForm.Has(wordingField(len(keep))) {
-		n, err := v.OptionalNumber(wordingField(len(keep)))
+func postedWordings(r *kit.Request) (keep []int, err error) {
+	for r.PostForm.Has(wordingField(len(keep))) {
+		n, err := r.OptionalNumber(wordingField(len(keep)))
 		if err != nil {
 			return nil, err
 		}

@@ -54,14 +54,14 @@ func EchoHours(pr *api.Presenter, typed, unit string) *HoursEcho {
 // NeedsHoursEcho reports whether a form without a review page must be shown again before it signs: its amount could be
 // hours and minutes or must be rounded, and the user has not yet seen how it is read. The partial "confirm-hours"
 // supplies the field "echoed".
-func NeedsHoursEcho(v *kit.Request) bool {
-	typed := v.Typed("amount")
-	if typed == v.Typed("echoed") || !amount.IsHour(v.Typed("unit")) {
+func NeedsHoursEcho(r *kit.Request) bool {
+	typed := r.Typed("amount")
+	if typed == r.Typed("echoed") || !amount.IsHour(r.Typed("unit")) {
 		return false
 	}
 	var echo *HoursEcho // nil for an invalid amount, for which the command's error is more useful
-	_ = v.ReadView(func(pr *api.Presenter) error {
-		echo = EchoHours(pr, typed, v.Typed("unit"))
+	_ = r.ReadView(func(pr *api.Presenter) error {
+		echo = EchoHours(pr, typed, r.Typed("unit"))
 		return nil
 	})
 	return echo != nil && (echo.Clock != "" || echo.Rounded)

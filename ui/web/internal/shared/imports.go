@@ -14,9 +14,9 @@ import (
 
 // PostedImportFile returns the file of an import in several steps: a new upload, or the one from the last step.
 // The limit is that of [kit.Uploads.ReadOne].
-func PostedImportFile(v *kit.Request, limit func(head []byte) (int64, error)) ([]byte, error) {
-	packed := v.Typed("packed")
-	if data, err := v.Files.ReadOne(limit); len(data) > 0 || err != nil || packed == "" {
+func PostedImportFile(r *kit.Request, limit func(head []byte) (int64, error)) ([]byte, error) {
+	packed := r.Typed("packed")
+	if data, err := r.Files.ReadOne(limit); len(data) > 0 || err != nil || packed == "" {
 		return data, err
 	}
 	return readImportFile(flate.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(packed))))

@@ -9,30 +9,30 @@ import (
 )
 
 // submittedPhotos returns the names of the form's existing and newly uploaded photos.
-func submittedPhotos(v *kit.Request) (names []string) {
-	return slices.DeleteFunc(slices.Clone(v.PostForm["photo"]), func(name string) bool { return name == "" })
+func submittedPhotos(r *kit.Request) (names []string) {
+	return slices.DeleteFunc(slices.Clone(r.PostForm["photo"]), func(name string) bool { return name == "" })
 }
 
 // PhotosToKeep returns the submitted photos that were not removed, the main one first. It returns nil if the form has
 // no photo field.
-func PhotosToKeep(v *kit.Request) *[]string {
-	if v.PostForm["photo"] == nil {
+func PhotosToKeep(r *kit.Request) *[]string {
+	if r.PostForm["photo"] == nil {
 		return nil
 	}
-	out := func(name string) bool { return slices.Contains(v.PostForm["out"], name) }
-	names := slices.DeleteFunc(submittedPhotos(v), out)
-	if at := slices.Index(names, v.Typed("first")); at > 0 {
-		names = slices.Insert(slices.Delete(names, at, at+1), 0, v.Typed("first"))
+	out := func(name string) bool { return slices.Contains(r.PostForm["out"], name) }
+	names := slices.DeleteFunc(submittedPhotos(r), out)
+	if at := slices.Index(names, r.Typed("first")); at > 0 {
+		names = slices.Insert(slices.Delete(names, at, at+1), 0, r.Typed("first"))
 	}
 	return &names
 }
 
 // PhotosForForm returns the photos to show in a listing's form: the submitted ones, or else has.
-func PhotosForForm(pr *api.Presenter, v *kit.Request, has []api.Photo) (all []api.Photo) {
-	if v.PostForm["photo"] == nil {
+func PhotosForForm(pr *api.Presenter, r *kit.Request, has []api.Photo) (all []api.Photo) {
+	if r.PostForm["photo"] == nil {
 		return has
 	}
-	for _, name := range submittedPhotos(v) {
+	for _, name := range submittedPhotos(r) {
 		if p, err := listing.ParsePhoto(name); err == nil {
 			all = append(all, pr.Photo(p))
 		}

@@ -19,26 +19,26 @@ import (
 type paymentHelpers struct{ kit.Frame }
 
 // AcceptListed accepts a payment, or pays a request, from a list.
-func AcceptListed(v *kit.Request) (string, error) {
-	id := v.Typed("id")
-	if _, err := v.Do(payments.Accept{Payment: id}); err != nil {
+func AcceptListed(r *kit.Request) (string, error) {
+	id := r.Typed("id")
+	if _, err := r.Do(payments.Accept{Payment: id}); err != nil {
 		return "", err
 	}
-	p, err := kit.Call(v, booksapi.PaymentRoute, api.IDRequest{ID: id})
+	p, err := kit.Call(r, booksapi.PaymentRoute, api.IDRequest{ID: id})
 	if err == nil {
-		speaker, amount := v.Server.WithLatestNouns(v.Translator), api.Amount{Amount: p.Amount, Unit: p.Unit}
+		speaker, amount := r.Server.WithLatestNouns(r.Translator), api.Amount{Amount: p.Amount, Unit: p.Unit}
 		if p.Asked {
-			v.SetConfirmation(speaker.Say("You paid {0} to {1}.", amount, p.To))
+			r.SetConfirmation(speaker.Say("You paid {0} to {1}.", amount, p.To))
 		} else {
-			v.SetConfirmation(speaker.Say("You accepted {0} from {1}.", amount, p.From))
+			r.SetConfirmation(speaker.Say("You accepted {0} from {1}.", amount, p.From))
 		}
 	}
 	return "", nil // the payment is accepted even if it cannot be described
 }
 
 // DeclineListed declines a payment or a request from a list.
-func DeclineListed(v *kit.Request) (string, error) {
-	return v.SignAndConfirm(payments.Decline{Payment: v.Typed("id")}, v.Say("Declined. No money was moved."), "")
+func DeclineListed(r *kit.Request) (string, error) {
+	return r.SignAndConfirm(payments.Decline{Payment: r.Typed("id")}, r.Say("Declined. No money was moved."), "")
 }
 
 // BalanceTitle returns the heading for the balance of the account in use.

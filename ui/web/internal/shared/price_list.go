@@ -15,16 +15,16 @@ import (
 )
 
 // UploadedTable returns the table that the form uploads, or nil.
-func UploadedTable(v *kit.Request, maxBytes int64) ([]byte, error) {
-	return v.Files.ReadOne(func([]byte) (int64, error) { return maxBytes, reason.New("table/large", maxBytes>>20) })
+func UploadedTable(r *kit.Request, maxBytes int64) ([]byte, error) {
+	return r.Files.ReadOne(func([]byte) (int64, error) { return maxBytes, reason.New("table/large", maxBytes>>20) })
 }
 
 // PostedTable returns the table that the form uploads or carries.
-func PostedTable(v *kit.Request) (file []byte, err error) {
-	if file, err = UploadedTable(v, sheet.MaxBytes); len(file) > 0 || err != nil {
+func PostedTable(r *kit.Request) (file []byte, err error) {
+	if file, err = UploadedTable(r, sheet.MaxBytes); len(file) > 0 || err != nil {
 		return file, err
 	}
-	file, err = base64.RawURLEncoding.DecodeString(v.PostForm.Get(kit.TableField))
+	file, err = base64.RawURLEncoding.DecodeString(r.PostForm.Get(kit.TableField))
 	switch {
 	case err != nil:
 		return nil, reason.New("request/unreadable", err)

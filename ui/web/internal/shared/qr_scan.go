@@ -117,9 +117,9 @@ func shrinkToGrey(whole image.Image, by int) *image.Gray {
 }
 
 // ScannedText returns the text of the posted QR code, which either the browser has read or the posted image contains.
-func ScannedText(v *kit.Request) (string, error) {
-	if text := v.Typed("scanned"); text != "" {
+func ScannedText(r *kit.Request) (string, error) {
+	if text := r.Typed("scanned"); text != "" {
 		return text, nil
 	}
-	return DecodeQRCode(v.Picture)
+	return DecodeQRCode(r.Picture)
 }

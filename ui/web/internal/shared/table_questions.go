@@ -16,20 +16,20 @@ import (
 
 // CarryTable returns the table that a form uploads or carries, and the answers about it. It moves an upload into the
 // posted fields, so that the template "table-errors" or a review can post it again.
-func CarryTable(v *kit.Request) ([]byte, sheet.Layout, error) {
-	file, err := PostedTable(v)
+func CarryTable(r *kit.Request) ([]byte, sheet.Layout, error) {
+	file, err := PostedTable(r)
 	if err == nil {
-		v.Files = kit.Uploads{}
-		v.PostForm.Set(kit.TableField, base64.RawURLEncoding.EncodeToString(file))
+		r.Files = kit.Uploads{}
+		r.PostForm.Set(kit.TableField, base64.RawURLEncoding.EncodeToString(file))
 	}
-	return file, PostedLayout(v), err
+	return file, PostedLayout(r), err
 }
 
 // PostedLayout returns the answers to the questions of the template "table-errors".
-func PostedLayout(v *kit.Request) sheet.Layout {
-	l := sheet.Layout{Encoding: v.Typed("encoding"), Sheet: v.PostForm.Get("sheet"), Decimals: v.Typed("decimals"),
-		Dates: v.Typed("dates"), Columns: map[string]string{}, Ask: true}
-	for _, f := range v.FilledFields("map-") {
+func PostedLayout(r *kit.Request) sheet.Layout {
+	l := sheet.Layout{Encoding: r.Typed("encoding"), Sheet: r.PostForm.Get("sheet"), Decimals: r.Typed("decimals"),
+		Dates: r.Typed("dates"), Columns: map[string]string{}, Ask: true}
+	for _, f := range r.FilledFields("map-") {
 		l.Columns[f.Name] = f.Value
 	}
 	return l
@@ -89,11 +89,11 @@ func (f tableHelpers) EncodingLabel(encoding string) any {
 }
 
 // AsksEncoding reports whether an error is the question for a file's encoding.
-func AsksEncoding(v *kit.Request, err error) bool {
+func AsksEncoding(r *kit.Request, err error) bool {
 	if err == nil {
 		return false
 	}
-	q := api.TableQuestionIn(v.LocalizeError(err).Localized)
+	q := api.TableQuestionIn(r.LocalizeError(err).Localized)
 	return q != nil && q.Option == "encoding"
 }
 

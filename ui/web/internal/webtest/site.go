@@ -46,9 +46,9 @@ func (p *User) ShowWith(address string, change func(*api.Presenter)) string {
 	w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, address, nil)
 	routes := routesOf(Site().Subjects)
 	route := routes[slices.IndexFunc(routes, func(route kit.Route) bool { return route.Path == r.URL.Path })]
-	show := func(pr *api.Presenter, v *kit.Request) (kit.Page, error) {
+	show := func(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		change(pr)
-		return route.Show(pr, v)
+		return route.Show(pr, r)
 	}
 	Kit(p.Server).NewRequest(w, r).Show(kit.Route{Path: route.Path, Show: show})
 	if w.Code != http.StatusOK {

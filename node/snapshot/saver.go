@@ -85,30 +85,30 @@ func (f *snapshot) retire() {
 // Restore loads the co-op from the caches and replays the records that they do
 // not cover. If there are too many of those for the heap, it first rebuilds the
 // caches step by step.
-func (c *Saver) Restore() error {
-	s := coop.Stored{Records: c.Store.Count(), Anchors: c.DataDir.Secrets().Kept.Anchors}
-	if c.Store.Fixed() == nil {
-		s.Most = 2 * maxInHeap(s.Records) // more than a crash can leave uncached
+func (s *Saver) Restore() error {
+	stored := coop.Stored{Records: s.Store.Count(), Anchors: s.DataDir.Secrets().Kept.Anchors}
+	if s.Store.Fixed() == nil {
+		stored.Most = 2 * maxInHeap(stored.Records) // more than a crash can leave uncached
 	}
-	_, err := c.restore(s)
+	_, err := s.restore(stored)
 	if errors.Is(err, coop.ErrMany) {
-		c.cacheInSteps(s.Anchors)
-		s.Most = 0
-		_, err = c.restore(s)
+		s.cacheInSteps(stored.Anchors)
+		stored.Most = 0
+		_, err = s.restore(stored)
 	}
 	return err
 }
 
 // restore calls [coop.Coop.Restore] with the current caches.
-func (c *Saver) restore(s coop.Stored) (covers int, err error) {
-	f := &snapshot{c.Store.OpenCache(store.Graph), c.Store.OpenCache(store.Fold)}
-	s.Load = c.Load
-	s.Graph = f.graph.Bytes
-	s.Fold = f.fold.Bytes
-	s.Owner = f
-	if covers, err = c.Coop.Restore(s); err == nil {
-		c.covers, c.mapped, c.current, f = covers, covers, f, c.current
-		c.counted, c.acts = c.Coop.History().Len(), 0
+func (s *Saver) restore(stored coop.Stored) (covers int, err error) {
+	f := &snapshot{s.Store.OpenCache(store.Graph), s.Store.OpenCache(store.Fold)}
+	stored.Load = s.Load
+	stored.Graph = f.graph.Bytes
+	stored.Fold = f.fold.Bytes
+	stored.Owner = f
+	if covers, err = s.Coop.Restore(stored); err == nil {
+		s.covers, s.mapped, s.current, f = covers, covers, f, s.current
+		s.counted, s.acts = s.Coop.History().Len(), 0
 	}
 	if f != nil {
 		f.retire()
@@ -121,23 +121,23 @@ func (c *Saver) restore(s coop.Stored) (covers int, err error) {
 // committed until their records are held. It therefore stops when it reaches
 // anchors or bodies that differ from the stored ones, or when a cache is
 // unusable. The caller replays the rest at once.
-func (c *Saver) cacheInSteps(stored []record.ID) {
-	all := c.Store.Count()
-	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // progress of an interrupted start
-	for ; done < all; done = c.covers {
-		if c.Reading != nil {
-			c.Reading(done, all)
+func (s *Saver) cacheInSteps(stored []record.ID) {
+	all := s.Store.Count()
+	done, _ := s.restore(coop.Stored{Records: all, Most: 1}) // progress of an interrupted start
+	for ; done < all; done = s.covers {
+		if s.Reading != nil {
+			s.Reading(done, all)
 		}
-		if had, err := c.restore(coop.Stored{Records: min(done+maxInHeap(done), all)}); err != nil || had < done {
+		if had, err := s.restore(coop.Stored{Records: min(done+maxInHeap(done), all)}); err != nil || had < done {
 			return
 		}
-		c.Coop.Changed() // brings the minutes up to date
-		reached := c.Coop.Log().Anchors()
-		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || c.Coop.BodiesChanged() {
+		s.Coop.Changed() // brings the minutes up to date
+		reached := s.Coop.Log().Anchors()
+		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || s.Coop.BodiesChanged() {
 			return
 		}
-		c.save()
-		if c.saveFailed {
+		s.save()
+		if s.saveFailed {
 			return
 		}
 	}
@@ -145,120 +145,120 @@ func (c *Saver) cacheInSteps(stored []record.ID) {
 
 // Intact reports whether the caches that the co-op reads still match their
 // checksums. If they do not, its state may be wrong until [Saver.Restore].
-func (c *Saver) Intact() bool {
-	return c.current == nil || (c.current.graph.Intact() && c.current.fold.Intact())
+func (s *Saver) Intact() bool {
+	return s.current == nil || (s.current.graph.Intact() && s.current.fold.Intact())
 }
 
 // Truncated reports whether the co-op would fault on reading its caches.
-func (c *Saver) Truncated() bool {
-	return c.current != nil && (c.current.graph.Truncated() || c.current.fold.Truncated())
+func (s *Saver) Truncated() bool {
+	return s.current != nil && (s.current.graph.Truncated() || s.current.fold.Truncated())
 }
 
 const quotasCache = "allowances"
 
 // Resume restores the quotas that r's peers had when the node last stopped.
-func (c *Saver) Resume(r *replica.Replica, now time.Time) {
-	c.replica = r
-	r.ResumeAllowances(now, c.Store.Cache(quotasCache))
+func (s *Saver) Resume(r *replica.Replica, now time.Time) {
+	s.replica = r
+	r.ResumeAllowances(now, s.Store.Cache(quotasCache))
 }
 
 // Covers returns the number of records that the caches cover.
-func (c *Saver) Covers() int { return c.covers }
+func (s *Saver) Covers() int { return s.covers }
 
 // Invalidate marks the caches as unusable, so that the next save rewrites them.
 // The caller must invoke it when the state changes in a way that replaying newer
 // records on top of the caches would not reproduce.
-func (c *Saver) Invalidate() { c.covers = 0 }
+func (s *Saver) Invalidate() { s.covers = 0 }
 
 // Came notes that records have arrived, which postpones a save.
-func (c *Saver) Came() { c.lastArrival = time.Now() }
+func (s *Saver) Came() { s.lastArrival = time.Now() }
 
-func (c *Saver) uncached() int { return c.Coop.History().Len() - c.covers }
+func (s *Saver) uncached() int { return s.Coop.History().Len() - s.covers }
 
 // shouldSwitch reports whether the co-op should switch to new caches when the
 // node is idle, and mustSwitch whether it must do so now.
-func (c *Saver) shouldSwitch() bool {
-	return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped)/2 || c.mustSwitch()
+func (s *Saver) shouldSwitch() bool {
+	return s.Coop.History().Len()-s.mapped >= maxInHeap(s.mapped)/2 || s.mustSwitch()
 }
 
-func (c *Saver) mustSwitch() bool {
-	return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped) || c.countActs() >= maxActsInHeap(c.mapped)
+func (s *Saver) mustSwitch() bool {
+	return s.Coop.History().Len()-s.mapped >= maxInHeap(s.mapped) || s.countActs() >= maxActsInHeap(s.mapped)
 }
 
 // countActs returns how many operations have arrived since the start or the last switch.
-func (c *Saver) countActs() int {
-	for h := c.Coop.History(); c.counted < h.Len(); c.counted++ {
-		kind := h.At(history.Ref(c.counted)).Kind
+func (s *Saver) countActs() int {
+	for h := s.Coop.History(); s.counted < h.Len(); s.counted++ {
+		kind := h.At(history.Ref(s.counted)).Kind
 		if kind != coop.KindAck && !document.Creates(kind) && !document.Edits(kind) {
-			c.acts++
+			s.acts++
 		}
 	}
-	return c.acts
+	return s.acts
 }
 
 // Due returns the time until [Saver.SeeTo] should be called, and whether there
 // is any work for it.
-func (c *Saver) Due() (in time.Duration, owed bool) {
+func (s *Saver) Due() (in time.Duration, owed bool) {
 	switch {
-	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.covers/uncachedRatio):
-		c.dueSince = time.Time{}
+	case !s.shouldSwitch() && s.uncached() < max(minUncached, s.covers/uncachedRatio):
+		s.dueSince = time.Time{}
 		return 0, false
-	case c.dueSince.IsZero():
-		c.dueSince = time.Now()
+	case s.dueSince.IsZero():
+		s.dueSince = time.Now()
 	}
-	if c.mustSwitch() {
+	if s.mustSwitch() {
 		return 0, true
 	}
-	return c.remainingDelay(), true
+	return s.remainingDelay(), true
 }
 
 // remainingDelay returns how much longer a due save may wait for the node to
 // become idle.
-func (c *Saver) remainingDelay() time.Duration {
-	return min(idleDelay-time.Since(c.lastArrival), maxSaveDelay-time.Since(c.dueSince))
+func (s *Saver) remainingDelay() time.Duration {
+	return min(idleDelay-time.Since(s.lastArrival), maxSaveDelay-time.Since(s.dueSince))
 }
 
 // SeeTo saves the caches, and switches the co-op to them if the heap has grown
 // large. An error comes from [coop.Coop.Restore].
-func (c *Saver) SeeTo() (err error) {
-	if c.uncached() > 0 {
-		if err := c.saveOrRebuild(); err != nil {
+func (s *Saver) SeeTo() (err error) {
+	if s.uncached() > 0 {
+		if err := s.saveOrRebuild(); err != nil {
 			return err
 		}
 	}
-	if c.shouldSwitch() {
-		if !c.saveFailed {
-			_, err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Log().Anchors()})
+	if s.shouldSwitch() {
+		if !s.saveFailed {
+			_, err = s.restore(coop.Stored{Records: s.Store.Count(), Anchors: s.Coop.Log().Anchors()})
 		}
-		c.mapped = c.Coop.History().Len() // even after a failure, to avoid an immediate retry
-		c.counted, c.acts = c.mapped, 0
+		s.mapped = s.Coop.History().Len() // even after a failure, to avoid an immediate retry
+		s.counted, s.acts = s.mapped, 0
 	}
 	return err
 }
 
 // SaveAll saves the quotas, and the caches if enough has changed. Quotas that
 // cannot be saved are full at the next start.
-func (c *Saver) SaveAll() {
-	_ = c.Store.PutCache(quotasCache, func(w io.Writer) { w.Write(c.replica.Allowances()) })
-	if c.uncached() > c.covers/unsavedRatio {
-		if err := c.saveOrRebuild(); err != nil {
-			c.Log.Error("cannot rebuild the state", "error", err)
+func (s *Saver) SaveAll() {
+	_ = s.Store.PutCache(quotasCache, func(w io.Writer) { w.Write(s.replica.Allowances()) })
+	if s.uncached() > s.covers/unsavedRatio {
+		if err := s.saveOrRebuild(); err != nil {
+			s.Log.Error("cannot rebuild the state", "error", err)
 		}
 	}
 }
 
 // saveOrRebuild saves the caches, after rebuilding the state from the records if
 // the old caches are damaged.
-func (c *Saver) saveOrRebuild() error {
-	if c.save() {
+func (s *Saver) saveOrRebuild() error {
+	if s.save() {
 		return nil
 	}
-	if err := c.Restore(); err != nil {
+	if err := s.Restore(); err != nil {
 		return err
 	}
-	c.save()
-	if c.Damaged != nil {
-		c.Damaged()
+	s.save()
+	if s.Damaged != nil {
+		s.Damaged()
 	}
 	return nil
 }
@@ -272,24 +272,24 @@ func (c *Saver) saveOrRebuild() error {
 //
 // A state that a bug has affected is not saved. The old caches stay, so that a
 // fixed program replays from there.
-func (c *Saver) save() (intact bool) {
-	if !c.Intact() {
-		c.saveFailed = true
+func (s *Saver) save() (intact bool) {
+	if !s.Intact() {
+		s.saveFailed = true
 		return false
 	}
-	if !c.Coop.Cacheable() {
-		c.saveFailed, c.covers = true, c.Coop.History().Len()
+	if !s.Coop.Cacheable() {
+		s.saveFailed, s.covers = true, s.Coop.History().Len()
 		return true
 	}
-	err := cmp.Or(c.Store.PutCache(store.Graph, c.Coop.SaveGraph), c.Store.PutCache(store.Fold, c.Coop.SaveFold))
-	if c.saveFailed = err != nil; c.saveFailed {
-		c.Log.Warn("cannot cache the state", "error", err)
+	err := cmp.Or(s.Store.PutCache(store.Graph, s.Coop.SaveGraph), s.Store.PutCache(store.Fold, s.Coop.SaveFold))
+	if s.saveFailed = err != nil; s.saveFailed {
+		s.Log.Warn("cannot cache the state", "error", err)
 	}
-	c.covers = c.Coop.History().Len()
-	if intact = c.Intact(); !intact {
-		c.saveFailed = true
-		if err := errors.Join(c.Store.DeleteCache(store.Graph), c.Store.DeleteCache(store.Fold)); err != nil {
-			c.Log.Error("cannot delete the damaged caches", "error", err)
+	s.covers = s.Coop.History().Len()
+	if intact = s.Intact(); !intact {
+		s.saveFailed = true
+		if err := errors.Join(s.Store.DeleteCache(store.Graph), s.Store.DeleteCache(store.Fold)); err != nil {
+			s.Log.Error("cannot delete the damaged caches", "error", err)
 		}
 	}
 	return intact

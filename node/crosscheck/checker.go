@@ -83,96 +83,96 @@ func Open(cfg Config) (*Checker, error) {
 	if !document.HasAutomerge {
 		cfg.Program = nil
 	}
-	o := &Checker{cfg: cfg}
-	o.life, o.end = context.WithCancel(context.Background())
+	c := &Checker{cfg: cfg}
+	c.life, c.end = context.WithCancel(context.Background())
 	b, err := cfg.Store.Small(progressName)
 	if b != nil && err == nil {
-		err = record.Unmarshal(b, &o.saved)
+		err = record.Unmarshal(b, &c.saved)
 	}
-	return o, err
+	return c, err
 }
 
 // Close cancels a running check and waits for it to end.
-func (o *Checker) Close() {
-	o.end()
-	o.spare.close()
-	o.checking.Lock() // a running check may still write to the store
-	defer o.checking.Unlock()
+func (c *Checker) Close() {
+	c.end()
+	c.spare.close()
+	c.checking.Lock() // a running check may still write to the store
+	defer c.checking.Unlock()
 }
 
 // Found returns the documents that differ or could not be built. The caller must
 // not modify the result.
-func (o *Checker) Found() []view.Differing {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.saved.Found
+func (c *Checker) Found() []view.Differing {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.saved.Found
 }
 
 // Progress returns how many of the co-op's records the running check has
 // scanned. Both numbers are zero if no check is running.
-func (o *Checker) Progress() (scanned, records int) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.scanned, o.records
+func (c *Checker) Progress() (scanned, records int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.scanned, c.records
 }
 
-func (o *Checker) setProgress(scanned, records int) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.scanned, o.records = scanned, records
+func (c *Checker) setProgress(scanned, records int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.scanned, c.records = scanned, records
 }
 
 // Start runs a check once a day until [Checker.Close].
-func (o *Checker) Start() {
-	if o.cfg.Program == nil {
+func (c *Checker) Start() {
+	if c.cfg.Program == nil {
 		return
 	}
 	go func() {
 		for {
 			select {
-			case <-o.life.Done():
+			case <-c.life.Done():
 				return
 			case <-time.After(pollInterval):
-				o.checkDaily()
+				c.checkDaily()
 			}
 		}
 	}()
 }
 
-func (o *Checker) checkDaily() {
-	o.mu.Lock()
-	since := o.cfg.Now().Sub(time.UnixMilli(o.saved.Time))
-	o.mu.Unlock()
+func (c *Checker) checkDaily() {
+	c.mu.Lock()
+	since := c.cfg.Now().Sub(time.UnixMilli(c.saved.Time))
+	c.mu.Unlock()
 	if 0 <= since && since < checkInterval {
 		return
 	}
-	if _, err := o.Look(o.life); err != nil && o.life.Err() == nil {
-		o.cfg.Log.Warn("cannot compare documents with Automerge", "error", err)
+	if _, err := c.Look(c.life); err != nil && c.life.Err() == nil {
+		c.cfg.Log.Warn("cannot compare documents with Automerge", "error", err)
 	}
 }
 
 // Look checks the documents that changed since the last check, and those that it
 // found at fault. It returns the number of documents compared.
-func (o *Checker) Look(ctx context.Context) (compared int, err error) {
-	if o.cfg.Program == nil {
+func (c *Checker) Look(ctx context.Context) (compared int, err error) {
+	if c.cfg.Program == nil {
 		return 0, reason.New("oracle/none")
 	}
-	o.checking.Lock()
-	defer o.checking.Unlock()
+	c.checking.Lock()
+	defer c.checking.Unlock()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(o.life, cancel)()
-	l := check{Checker: o, builder: builder{start: o.cfg.Program}, state: o.saved, seen: map[record.ID]bool{}}
+	defer context.AfterFunc(c.life, cancel)()
+	l := check{Checker: c, builder: builder{start: c.cfg.Program}, state: c.saved, seen: map[record.ID]bool{}}
 	defer l.stop()
-	defer o.setProgress(0, 0)
+	defer c.setProgress(0, 0)
 	err = l.run(ctx)
 	return len(l.seen), err
 }
 
 // Export returns a document as an Automerge file. It fails if that file's
 // content would differ from the node's.
-func (o *Checker) Export(ctx context.Context, s document.Steps) ([]byte, error) {
-	built, err := o.buildOnce(ctx, task{Steps: &s})
+func (c *Checker) Export(ctx context.Context, s document.Steps) ([]byte, error) {
+	built, err := c.buildOnce(ctx, task{Steps: &s})
 	if err == nil && s.Mismatches(built) != nil {
 		return nil, reason.New("document/other-in-automerge", s.Doc)
 	}
@@ -180,24 +180,24 @@ func (o *Checker) Export(ctx context.Context, s document.Steps) ([]byte, error) 
 }
 
 // ExportPage returns a page as an Automerge file.
-func (o *Checker) ExportPage(ctx context.Context, p document.Page) ([]byte, error) {
-	built, err := o.buildOnce(ctx, task{Page: p})
+func (c *Checker) ExportPage(ctx context.Context, p document.Page) ([]byte, error) {
+	built, err := c.buildOnce(ctx, task{Page: p})
 	return built.File, err
 }
 
 // buildOnce runs t in a child process that does nothing else meanwhile.
-func (o *Checker) buildOnce(ctx context.Context, t task) (document.Built, error) {
-	if o.cfg.Program == nil {
+func (c *Checker) buildOnce(ctx context.Context, t task) (document.Built, error) {
+	if c.cfg.Program == nil {
 		return document.Built{}, reason.New("document/no-automerge", t.about())
 	}
-	b := o.spare.take()
+	b := c.spare.take()
 	if b == nil {
-		b = &builder{start: o.cfg.Program}
+		b = &builder{start: c.cfg.Program}
 	}
 	built, err := b.build(ctx, t)
 	if ctx.Err() != nil { // which may have ended the process after it answered
 		b.stop()
 	}
-	o.spare.keep(b)
+	c.spare.keep(b)
 	return built, err
 }

@@ -54,40 +54,40 @@ type Prefs struct {
 // Read loads the preferences from s. The function news is called when pages
 // should refresh.
 func Read(s *store.Store, do Loop, changed func()) (*Prefs, error) {
-	a := &Prefs{store: s, do: do, changed: changed}
-	_, noHidden := s.ReadSmall(hiddenName, &a.hidden)
-	_, noSeen := s.ReadSmall(seenName, &a.seen)
-	_, noThreads := s.ReadSmall(threadsName, &a.threads)
-	_, noDismissed := s.ReadSmall(dismissedName, &a.dismissed)
-	_, noSearches := s.ReadSmall(searchesName, &a.searches)
-	_, noMarks := s.ReadSmall(readMarksName, &a.readMarks)
-	return a, errors.Join(noHidden, noSeen, noThreads, noDismissed, noSearches, noMarks)
+	p := &Prefs{store: s, do: do, changed: changed}
+	_, noHidden := s.ReadSmall(hiddenName, &p.hidden)
+	_, noSeen := s.ReadSmall(seenName, &p.seen)
+	_, noThreads := s.ReadSmall(threadsName, &p.threads)
+	_, noDismissed := s.ReadSmall(dismissedName, &p.dismissed)
+	_, noSearches := s.ReadSmall(searchesName, &p.searches)
+	_, noMarks := s.ReadSmall(readMarksName, &p.readMarks)
+	return p, errors.Join(noHidden, noSeen, noThreads, noDismissed, noSearches, noMarks)
 }
 
 // Hidden returns the sorted IDs of the hidden items. It may only be called from
 // the event loop.
-func (a *Prefs) Hidden() []record.ID { return a.hidden }
+func (p *Prefs) Hidden() []record.ID { return p.hidden }
 
 // Lay copies the preferences into a view. It may only be called from the event
 // loop.
-func (a *Prefs) Lay(h *view.Local) {
-	h.Hidden = a.hidden
-	h.Seen = a.seen
-	h.Threads = a.threads
-	h.Dismissed = a.dismissed
-	h.ReadMarks = a.readMarks
+func (p *Prefs) Lay(h *view.Local) {
+	h.Hidden = p.hidden
+	h.Seen = p.seen
+	h.Threads = p.threads
+	h.Dismissed = p.dismissed
+	h.ReadMarks = p.readMarks
 }
 
 // Hide hides the listing or comment named by typed on this device, or shows it
 // again if hide is false.
-func (a *Prefs) Hide(ctx context.Context, typed string, hide bool) error {
-	return a.do(ctx, func(v *view.View) error {
+func (p *Prefs) Hide(ctx context.Context, typed string, hide bool) error {
+	return p.do(ctx, func(v *view.View) error {
 		id, err := view.FindContent(v.State, typed)
 		if err != nil {
 			return err
 		}
-		at, hidden := slices.BinarySearchFunc(a.hidden, id, record.ID.Compare)
-		ids := slices.Clone(a.hidden)
+		at, hidden := slices.BinarySearchFunc(p.hidden, id, record.ID.Compare)
+		ids := slices.Clone(p.hidden)
 		switch {
 		case hide && hidden:
 			return reason.New("hide/hidden-here")
@@ -100,29 +100,29 @@ func (a *Prefs) Hide(ctx context.Context, typed string, hide bool) error {
 		default:
 			ids = slices.Delete(ids, at, at+1)
 		}
-		if err := a.store.SetSmall(hiddenName, record.Marshal(ids)); err != nil {
+		if err := p.store.SetSmall(hiddenName, record.Marshal(ids)); err != nil {
 			return err
 		}
-		a.hidden = ids
-		a.changed()
+		p.hidden = ids
+		p.changed()
 		return nil
 	})
 }
 
 // Saw marks the first place records, in this node's order of admission, as seen.
 // Zero marks all of them.
-func (a *Prefs) Saw(ctx context.Context, place int) error {
-	return a.do(ctx, func(v *view.View) error {
-		held := a.store.Count() // later positions may hold other records after a crash
+func (p *Prefs) Saw(ctx context.Context, place int) error {
+	return p.do(ctx, func(v *view.View) error {
+		held := p.store.Count() // later positions may hold other records after a crash
 		if place <= 0 || place > held {
 			place = held
 		}
-		seen := view.Seen{Place: max(place, a.seen.Place), Time: v.Now.UnixMilli()}
-		if err := a.store.SetSmall(seenName, record.Marshal(seen)); err != nil {
+		seen := view.Seen{Place: max(place, p.seen.Place), Time: v.Now.UnixMilli()}
+		if err := p.store.SetSmall(seenName, record.Marshal(seen)); err != nil {
 			return err
 		}
-		a.seen = seen
-		a.changed() // pages show the number of unseen items
+		p.seen = seen
+		p.changed() // pages show the number of unseen items
 		return nil
 	})
 }
@@ -130,17 +130,17 @@ func (a *Prefs) Saw(ctx context.Context, place int) error {
 // Hear sets the notifications for the listing or proposal named by typed: "loud"
 // for every comment, "quiet" for none, or "normal" for those that concern the
 // user.
-func (a *Prefs) Hear(ctx context.Context, typed, how string) error {
-	return a.hear(ctx, how, func(v *view.View) (record.ID, error) { return view.FindAbout(v.State, typed) })
+func (p *Prefs) Hear(ctx context.Context, typed, how string) error {
+	return p.hear(ctx, how, func(v *view.View) (record.ID, error) { return view.FindAbout(v.State, typed) })
 }
 
-func (a *Prefs) hear(ctx context.Context, how string, find func(*view.View) (record.ID, error)) error {
-	return a.do(ctx, func(v *view.View) error {
+func (p *Prefs) hear(ctx context.Context, how string, find func(*view.View) (record.ID, error)) error {
+	return p.do(ctx, func(v *view.View) error {
 		id, err := find(v)
 		if err != nil {
 			return err
 		}
-		threads := slices.DeleteFunc(slices.Clone(a.threads), func(t view.Thread) bool { return t.ID == id })
+		threads := slices.DeleteFunc(slices.Clone(p.threads), func(t view.Thread) bool { return t.ID == id })
 		switch {
 		case !slices.Contains(view.Loudness, how):
 			return reason.New("hear/how", how, view.Loudness)
@@ -151,27 +151,27 @@ func (a *Prefs) hear(ctx context.Context, how string, find func(*view.View) (rec
 			threads = append(threads, view.Thread{ID: id, Loud: how == view.Loud})
 			slices.SortFunc(threads, func(a, b view.Thread) int { return a.ID.Compare(b.ID) })
 		}
-		if err := a.store.SetSmall(threadsName, record.Marshal(threads)); err != nil {
+		if err := p.store.SetSmall(threadsName, record.Marshal(threads)); err != nil {
 			return err
 		}
-		a.threads = threads
-		a.changed()
+		p.threads = threads
+		p.changed()
 		return nil
 	})
 }
 
 // Dismiss removes the task named by typed from the user's list on this device.
-func (a *Prefs) Dismiss(ctx context.Context, typed string) error {
-	return a.do(ctx, func(v *view.View) error {
+func (p *Prefs) Dismiss(ctx context.Context, typed string) error {
+	return p.do(ctx, func(v *view.View) error {
 		ids, err := service.WithDismissed(v, typed)
 		if err != nil {
 			return err
 		}
-		if err := a.store.SetSmall(dismissedName, record.Marshal(ids)); err != nil {
+		if err := p.store.SetSmall(dismissedName, record.Marshal(ids)); err != nil {
 			return err
 		}
-		a.dismissed = ids
-		a.changed()
+		p.dismissed = ids
+		p.changed()
 		return nil
 	})
 }

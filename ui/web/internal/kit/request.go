@@ -50,40 +50,40 @@ type Request struct {
 }
 
 // Show renders a page. It answers a GET, or a POST that was rejected or needs review.
-func (visit *Request) Show(p Route) {
-	if visit.switchAccount(p) {
+func (r *Request) Show(p Route) {
+	if r.switchAccount(p) {
 		return
 	}
 	var out Page
 	var status allapi.Status
 	var err error
-	if visit.Backend == nil {
-		out, err = p.Show(nil, visit)
+	if r.Backend == nil {
+		out, err = p.Show(nil, r)
 	} else {
-		if visit.Header.Get("HX-Request") == "" { // a page that is left open must cause no traffic
-			visit.Backend.Node.Probe()
+		if r.Header.Get("HX-Request") == "" { // a page that is left open must cause no traffic
+			r.Backend.Node.Probe()
 		}
-		asked := visit.Backend.Node.Read(visit.Context(), func(v *view.View) {
-			pr := visit.pageView(v)
-			visit.limits = limitsOf(pr)
-			visit.Translator = visit.Server.withNouns(visit.Translator, pr.Nouns)
-			visit.Now = v.Now
-			visit.alone = decidesAlone(pr)
+		asked := r.Backend.Node.Read(r.Context(), func(v *view.View) {
+			pr := r.pageView(v)
+			r.limits = limitsOf(pr)
+			r.Translator = r.Server.withNouns(r.Translator, pr.Nouns)
+			r.Now = v.Now
+			r.alone = decidesAlone(pr)
 			status, _ = allapi.StatusRoute.Answer(pr, allapi.StatusRequest{})
-			pr, status = visit.useAccount(p, pr, status)
-			visit.ReadOutbox(pr)
-			visit.Tasks, visit.unused = status.Tasks, visit.Server.Site.unusedPages(pr)
-			if !visit.Server.Site.mayOpen(status, p.Path) {
+			pr, status = r.useAccount(p, pr, status)
+			r.ReadOutbox(pr)
+			r.Tasks, r.unused = status.Tasks, r.Server.Site.unusedPages(pr)
+			if !r.Server.Site.mayOpen(status, p.Path) {
 				out.Redirect = "/wait"
 				return
 			}
-			if err = visit.Server.Site.checkOpen(pr, p); err == nil {
-				visit.building = pr
-				defer func() { visit.building = nil }()
-				out, err = p.Show(pr, visit)
+			if err = r.Server.Site.checkOpen(pr, p); err == nil {
+				r.building = pr
+				defer func() { r.building = nil }()
+				out, err = p.Show(pr, r)
 			}
 			if reason.Is(err, CodeLocked) {
-				out, err = showUnlock(pr, visit)
+				out, err = showUnlock(pr, r)
 			}
 			if err != nil {
 				err = pr.Error(err)
@@ -95,19 +95,19 @@ func (visit *Request) Show(p Route) {
 	}
 	switch {
 	case err != nil && api.AsError(err).Code == api.MembersOnly:
-		visit.Err = nil
-		visit.render(status, visit.limits.closedPage())
+		r.Err = nil
+		r.render(status, r.limits.closedPage())
 	case err != nil:
-		visit.ShowError(status, visit.LocalizeError(err))
+		r.ShowError(status, r.LocalizeError(err))
 	case out.Redirect != "":
-		visit.Redirect(out.Redirect)
+		r.Redirect(out.Redirect)
 	case out.Download != nil:
-		visit.SendAttachment(*out.Download)
+		r.SendAttachment(*out.Download)
 	default:
-		if out.Opened != nil && visit.Header.Get("HX-Request") == "" {
+		if out.Opened != nil && r.Header.Get("HX-Request") == "" {
 			out.Opened()
 		}
-		visit.render(status, out)
+		r.render(status, out)
 	}
 }
 
@@ -119,26 +119,26 @@ func (s *Site) mayOpen(status allapi.Status, path string) bool {
 }
 
 // SendAttachment sends a file as a download.
-func (v *Request) SendAttachment(f Download) {
-	v.setDownloadHeaders(f.Name)
-	_, _ = v.Writer.Write(f.Body) // a client that went away is not our error
+func (r *Request) SendAttachment(f Download) {
+	r.setDownloadHeaders(f.Name)
+	_, _ = r.Writer.Write(f.Body) // a client that went away is not our error
 }
 
 // setDownloadHeaders sets the headers of a download.
-func (v *Request) setDownloadHeaders(name string) {
-	v.Writer.Header().Set("Content-Type", "application/octet-stream")
-	v.Writer.Header().Set("Content-Disposition",
+func (r *Request) setDownloadHeaders(name string) {
+	r.Writer.Header().Set("Content-Type", "application/octet-stream")
+	r.Writer.Header().Set("Content-Disposition",
 		mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 }
 
 // ReadView calls at with a view of the node's state, for an action that must look something up first.
-func (visit *Request) ReadView(at func(*api.Presenter) error) (err error) {
-	if visit.building != nil { // the node would wait for itself
-		return at(visit.building)
+func (r *Request) ReadView(at func(*api.Presenter) error) (err error) {
+	if r.building != nil { // the node would wait for itself
+		return at(r.building)
 	}
-	asked := visit.Backend.Node.Read(visit.Context(), func(v *view.View) {
+	asked := r.Backend.Node.Read(r.Context(), func(v *view.View) {
 		var pr *api.Presenter
-		if pr, err = visit.pageView(v).OnBehalfOfOwner(node.Behalf(visit.Context())); err == nil {
+		if pr, err = r.pageView(v).OnBehalfOfOwner(node.Behalf(r.Context())); err == nil {
 			err = at(pr)
 		}
 		if err != nil {
@@ -152,12 +152,12 @@ func (visit *Request) ReadView(at func(*api.Presenter) error) (err error) {
 }
 
 // Redirect redirects the browser. A live update navigates the whole page.
-func (v *Request) Redirect(to string) {
-	if v.Header.Get("HX-Request") != "" {
-		v.Writer.Header().Set("HX-Redirect", to)
+func (r *Request) Redirect(to string) {
+	if r.Header.Get("HX-Request") != "" {
+		r.Writer.Header().Set("HX-Redirect", to)
 		return
 	}
-	http.Redirect(v.Writer, v.Request, to, http.StatusSeeOther)
+	http.Redirect(r.Writer, r.Request, to, http.StatusSeeOther)
 }
 
 // ShowAgain is returned by an action to show the same page with the posted fields, for example as a review.
@@ -171,12 +171,12 @@ const ResponseWritten = "-"
 const MaxFormBytes = 8 << 20
 
 // parseForm parses the posted form.
-func (v *Request) parseForm() error {
-	if kind, _, _ := mime.ParseMediaType(v.Header.Get("Content-Type")); kind == "multipart/form-data" {
-		return v.readParts()
+func (r *Request) parseForm() error {
+	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind == "multipart/form-data" {
+		return r.readParts()
 	}
-	v.Body = http.MaxBytesReader(v.Writer, v.Body, MaxFormBytes)
-	if err := v.ParseForm(); err != nil {
+	r.Body = http.MaxBytesReader(r.Writer, r.Body, MaxFormBytes)
+	if err := r.ParseForm(); err != nil {
 		return api.UnreadableRequest(err)
 	}
 	return nil
@@ -184,70 +184,70 @@ func (v *Request) parseForm() error {
 
 // handleForm runs the action that a form names. If that fails, it shows the page again with the error and the user's
 // input.
-func (v *Request) handleForm(p Route) {
-	if err := cmp.Or(v.checkOpenForm(p), v.parseForm()); err != nil {
-		v.Err = v.LocalizeError(err)
-		v.Show(p)
+func (r *Request) handleForm(p Route) {
+	if err := cmp.Or(r.checkOpenForm(p), r.parseForm()); err != nil {
+		r.Err = r.LocalizeError(err)
+		r.Show(p)
 		return
 	}
-	do, known := p.Actions[v.PostFormValue("do")]
+	do, known := p.Actions[r.PostFormValue("do")]
 	if !known {
-		v.Err = v.LocalizeError(reason.New("request/field", "do"))
-		v.Show(p)
+		r.Err = r.LocalizeError(reason.New("request/field", "do"))
+		r.Show(p)
 		return
 	}
-	if err := v.unlock(); err != nil {
-		v.Err, p.Show = v.LocalizeError(err), showUnlock
-		v.Show(p)
+	if err := r.unlock(); err != nil {
+		r.Err, p.Show = r.LocalizeError(err), showUnlock
+		r.Show(p)
 		return
 	}
-	if slices.Contains(p.Consents, v.PostFormValue("do")) {
+	if slices.Contains(p.Consents, r.PostFormValue("do")) {
 		do = whileShown(do)
 	}
-	v.readUnsyncedAnswer()
-	v.bindFormAccount(p)
-	next, err := v.runOnce(p, do)
+	r.readUnsyncedAnswer()
+	r.bindFormAccount(p)
+	next, err := r.runOnce(p, do)
 	if err != nil {
-		if v.Err = v.LocalizeError(err); v.Err.Code == CodeLocked {
+		if r.Err = r.LocalizeError(err); r.Err.Code == CodeLocked {
 			p.Show = showUnlock
-		} else if v.Err.Code == codeUnsynced {
+		} else if r.Err.Code == codeUnsynced {
 			p.Show = showUnsynced
-		} else if v.Err.Code == api.MembersOnly {
+		} else if r.Err.Code == api.MembersOnly {
 			p.Show = func(*api.Presenter, *Request) (Page, error) { return Page{}, err }
 		}
-		v.Show(p)
+		r.Show(p)
 		return
 	}
 	switch next {
 	case ResponseWritten:
 		return
 	case ShowAgain:
-		v.Show(p)
+		r.Show(p)
 		return
 	}
-	v.Redirect(v.resolve(next))
+	r.Redirect(r.resolve(next))
 }
 
 // resolve turns what an action returned into an address. An empty string or a fragment means the current page.
-func (v *Request) resolve(next string) string {
+func (r *Request) resolve(next string) string {
 	if next == "" || strings.HasPrefix(next, "#") {
-		return v.URL.Path + next
+		return r.URL.Path + next
 	}
 	return next
 }
 
 // Typed returns a posted field without surrounding space, or "" if it is absent.
-func (v *Request) Typed(field string) string {
-	return strings.TrimSpace(NormalizeNewlines(v.PostForm.Get(field)))
+func (r *Request) Typed(field string) string {
+	return strings.TrimSpace(NormalizeNewlines(r.PostForm.Get(field)))
 }
 
 // Query returns a parameter of the request's address, or "" if it is absent.
-func (v *Request) Query(name string) string { return v.URL.Query().Get(name) }
+func (r *Request) Query(name string) string { return r.URL.Query().Get(name) }
 
 // PostedFields returns all posted fields sorted by name, for a form that passes them on.
-func (v *Request) PostedFields() (all []Field) {
-	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
-		for _, value := range v.PostForm[name] {
+func (r *Request) PostedFields() (all []Field) {
+	for _, name := range slices.Sorted(maps.Keys(r.PostForm)) {
+		for _, value := range r.PostForm[name] {
 			all = append(all, Field{name, value})
 		}
 	}
@@ -258,8 +258,8 @@ func (v *Request) PostedFields() (all []Field) {
 func NormalizeNewlines(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
 
 // SetConfirmation shows a confirmation on the next page.
-func (v *Request) SetConfirmation(what template.HTML) {
-	v.Server.confirmation.Store(&confirmation{what, v.pending})
+func (r *Request) SetConfirmation(what template.HTML) {
+	r.Server.confirmation.Store(&confirmation{what, r.pending})
 }
 
 // confirmation says that an action was done.
@@ -270,22 +270,22 @@ type confirmation struct {
 
 // Do executes a command, at most once for the posted form. It waits for the outcome even if the browser has gone
 // away, because the form must be remembered as sent if it was signed.
-func (v *Request) Do(cmd command.Command) (api.CommandResult, error) {
-	if err := v.checkSynced(); err != nil {
+func (r *Request) Do(cmd command.Command) (api.CommandResult, error) {
+	if err := r.checkSynced(); err != nil {
 		return api.CommandResult{}, err
 	}
-	made, err := v.Backend.Client.Do(context.WithoutCancel(v.IdempotentContext()), cmd)
-	v.Signed, v.pending = v.Signed || err == nil, made.Waits != nil
+	made, err := r.Backend.Client.Do(context.WithoutCancel(r.IdempotentContext()), cmd)
+	r.Signed, r.pending = r.Signed || err == nil, made.Waits != nil
 	return made, err
 }
 
 // IdempotentContext returns the request's context with the form's token as its idempotency key.
-func (v *Request) IdempotentContext() context.Context {
-	if token := v.PostFormValue(TokenField); token != "" {
-		v.usedToken = true
-		return api.WithOnce(v.Context(), token)
+func (r *Request) IdempotentContext() context.Context {
+	if token := r.PostFormValue(TokenField); token != "" {
+		r.usedToken = true
+		return api.WithOnce(r.Context(), token)
 	}
-	return v.Context()
+	return r.Context()
 }
 
 // LocalizeError words an error in the page's language.

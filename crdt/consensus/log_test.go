@@ -17,7 +17,7 @@ import (
 type tellerMachine struct {
 	t       testing.TB
 	h       *history.History
-	m       *consensus.Log
+	l       *consensus.Log
 	order   []int // world index of each ref
 	list    []int
 	batches []batch
@@ -30,7 +30,7 @@ type tellerMachine struct {
 
 func newTellerMachine(t testing.TB, tellers []int, anchors ...record.ID) *tellerMachine {
 	f := &tellerMachine{t: t, h: newHistory(), list: tellers, openList: tellers}
-	f.m = consensus.New(f.h, keysOf(tellers), anchors...)
+	f.l = consensus.New(f.h, keysOf(tellers), anchors...)
 	return f
 }
 
@@ -42,17 +42,17 @@ func (f *tellerMachine) add(r *record.Record, index int) {
 		f.t.Fatalf("record %d: fresh %v, %v", index, fresh, err)
 	}
 	f.order = append(f.order, index)
-	f.m.Add(ref)
+	f.l.Add(ref)
 	if !f.late {
 		f.settle()
 	}
 }
 
 func (f *tellerMachine) settle() {
-	if to, ok := f.m.TakenBack(); ok {
+	if to, ok := f.l.TakenBack(); ok {
 		f.rollbacks++
 		f.list, f.batches = f.openList, f.batches[:f.openBatches]
-		f.m.Rewind()
+		f.l.Rewind()
 		for range to {
 			if !f.next() {
 				f.t.Fatalf("rewound to %d batches and there are fewer", to)
@@ -64,7 +64,7 @@ func (f *tellerMachine) settle() {
 }
 
 func (f *tellerMachine) next() bool {
-	b, ok := f.m.Next()
+	b, ok := f.l.Next()
 	if !ok {
 		return false
 	}
@@ -80,7 +80,7 @@ func (f *tellerMachine) next() bool {
 	}
 	f.batches = append(f.batches, out)
 	if !slices.Equal(was, f.list) {
-		f.m.Seat(keysOf(f.list))
+		f.l.Seat(keysOf(f.list))
 	}
 	return true
 }
@@ -125,10 +125,10 @@ func (f *tellerMachine) check(w *world, view bitset, anchors []record.ID) []*see
 	if fmt.Sprint(f.batches) != fmt.Sprint(want) {
 		f.t.Fatalf("seed %d: got batches\n%v, want\n%v", seed, f.batches, want)
 	}
-	if got := f.m.Batches(); got != len(want) {
+	if got := f.l.Batches(); got != len(want) {
 		f.t.Fatalf("seed %d: got %d batches counted, want %d", seed, got, len(want))
 	}
-	got := f.m.Epochs()
+	got := f.l.Epochs()
 	if len(got) != len(epochs) {
 		f.t.Fatalf("seed %d: got %d epochs, want %d", seed, len(got), len(epochs))
 	}
@@ -144,7 +144,7 @@ func (f *tellerMachine) check(w *world, view bitset, anchors []record.ID) []*see
 		}
 	}
 	for ref, index := range f.order {
-		if got := f.m.InBatch(history.Ref(ref)); got != places[index] && index != 0 {
+		if got := f.l.InBatch(history.Ref(ref)); got != places[index] && index != 0 {
 			f.t.Fatalf("seed %d: record %d is in batch %d, want %d", seed, index, got, places[index])
 		}
 	}
@@ -154,7 +154,7 @@ func (f *tellerMachine) check(w *world, view bitset, anchors []record.ID) []*see
 		committed.join(w.recs[b.leader].past)
 	}
 	for ref, i := range f.order {
-		if got := f.m.Committed(history.Ref(ref)); got != committed.has(i) {
+		if got := f.l.Committed(history.Ref(ref)); got != committed.has(i) {
 			f.t.Fatalf("seed %d: record %d minuted: got %v", seed, i, got)
 		}
 	}
@@ -170,13 +170,13 @@ func (f *tellerMachine) checkPeople(e *seen, no int, view bitset) {
 		if !ok {
 			want = consensus.Turn{}
 		}
-		if got, gotOK := f.m.Due(key(d)); got != want || gotOK != ok {
+		if got, gotOK := f.l.Due(key(d)); got != want || gotOK != ok {
 			f.t.Fatalf("seed %d: turn of teller %d: got %v %v, want %v %v", e.w.seed, d, got, gotOK, want, ok)
 		}
 	}
 	for ref, i := range f.order {
 		want := consensus.Progress{Needs: e.q, Of: len(e.tellers), SeenBy: keysOf(e.seenBy(i, view))}
-		if got := f.m.Status(history.Ref(ref)); fmt.Sprint(got) != fmt.Sprint(want) {
+		if got := f.l.Status(history.Ref(ref)); fmt.Sprint(got) != fmt.Sprint(want) {
 			f.t.Fatalf("seed %d: status of %d: got %v, want %v", e.w.seed, i, got, want)
 		}
 	}
@@ -202,7 +202,7 @@ func TestFollowsTheSpecification(t *testing.T) {
 		if f.rollbacks > 0 {
 			t.Errorf("seed %d: %v of %v lie, and something was taken back", seed, w.liars.members(), w.tellers)
 		}
-		epochs += len(f.m.Epochs())
+		epochs += len(f.l.Epochs())
 		batches += len(f.batches)
 	}
 	t.Logf("%d epochs, %d batches", epochs, batches)
@@ -249,16 +249,16 @@ func TestLogIgnoresArrivalOrderDespiteFaultyTellers(t *testing.T) {
 			f.add(signed[i], i)
 			view.set(i)
 			if n%9 == 0 || n == len(signed)-1 {
-				f.check(w, view, f.m.Anchors())
+				f.check(w, view, f.l.Anchors())
 			}
 		}
-		again := newTellerMachine(t, w.tellers, f.m.Anchors()...)
+		again := newTellerMachine(t, w.tellers, f.l.Anchors()...)
 		for _, i := range w.shuffled(w.full(), rng) {
 			again.add(signed[i], i)
 		}
-		if len(again.m.Anchors()) == len(f.m.Anchors()) {
-			again.check(w, view, f.m.Anchors())
-			pinned += len(f.m.Anchors())
+		if len(again.l.Anchors()) == len(f.l.Anchors()) {
+			again.check(w, view, f.l.Anchors())
+			pinned += len(f.l.Anchors())
 		}
 		takenBack += f.rollbacks
 	}
@@ -269,17 +269,17 @@ func TestLogIgnoresArrivalOrderDespiteFaultyTellers(t *testing.T) {
 }
 
 // saved returns the cache of a log.
-func saved(m *consensus.Log) []byte {
+func saved(l *consensus.Log) []byte {
 	var b bytes.Buffer
-	m.Save(&b)
+	l.Save(&b)
 	return b.Bytes()
 }
 
 // reopened loads a log from its cache. The log must not write to the cache, which
 // may be memory-mapped.
-func reopened(t *testing.T, h *history.History, m *consensus.Log) *consensus.Log {
+func reopened(t *testing.T, h *history.History, l *consensus.Log) *consensus.Log {
 	t.Helper()
-	cache := saved(m)
+	cache := saved(l)
 	was := slices.Clone(cache)
 	again, rest, err := consensus.Open(h, cache)
 	if err != nil || len(rest) > 0 {
@@ -294,15 +294,15 @@ func reopened(t *testing.T, h *history.History, m *consensus.Log) *consensus.Log
 }
 
 // observed returns everything that a log reports.
-func observed(h *history.History, m *consensus.Log) string {
-	all := []any{m.Epochs(), m.Anchors(), m.Batches(), m.Last(), m.Held()}
-	for _, teller := range m.Epochs()[len(m.Epochs())-1].Tellers {
-		turn, due := m.Due(teller)
+func observed(h *history.History, l *consensus.Log) string {
+	all := []any{l.Epochs(), l.Anchors(), l.Batches(), l.Last(), l.Held()}
+	for _, teller := range l.Epochs()[len(l.Epochs())-1].Tellers {
+		turn, due := l.Due(teller)
 		all = append(all, turn, due)
 	}
 	for ref := history.Ref(0); int(ref) < h.Len(); ref += 7 {
-		in, leads := m.Place(ref)
-		all = append(all, m.InBatch(ref), m.Status(ref).SeenBy, in, leads, m.LastWithout(0, ref))
+		in, leads := l.Place(ref)
+		all = append(all, l.InBatch(ref), l.Status(ref).SeenBy, in, leads, l.LastWithout(0, ref))
 	}
 	return fmt.Sprint(all...)
 }
@@ -324,10 +324,10 @@ func TestRestartFromCacheChangesNothing(t *testing.T) {
 				t.Fatalf("seed %d: after %d records: got\n%v\nwant\n%v", seed, n, g.batches, f.batches)
 			}
 			if rng.IntN(8) == 0 {
-				if got, want := observed(g.h, reopened(t, g.h, g.m)), observed(f.h, f.m); got != want {
+				if got, want := observed(g.h, reopened(t, g.h, g.l)), observed(f.h, f.l); got != want {
 					t.Fatalf("seed %d: after %d records: got\n%v\nwant\n%v", seed, n, got, want)
 				}
-				g.m = reopened(t, g.h, g.m)
+				g.l = reopened(t, g.h, g.l)
 			}
 		}
 		takenBack += g.rollbacks
@@ -345,19 +345,19 @@ func TestOpenAddsRecordsNewerThanCache(t *testing.T) {
 		signed, rng := w.sign(t), rand.New(rand.NewPCG(seed, 9))
 		f, g := newTellerMachine(t, w.tellers), newTellerMachine(t, w.tellers)
 		for some := range slices.Chunk(w.shuffled(w.full(), rng), 1+rng.IntN(12)) {
-			cache := saved(g.m)
+			cache := saved(g.l)
 			f.late, g.late = true, true
 			for _, i := range some {
 				f.add(signed[i], i)
 				g.add(signed[i], i)
 			}
 			var err error
-			if g.m, _, err = consensus.Open(g.h, cache); err != nil {
+			if g.l, _, err = consensus.Open(g.h, cache); err != nil {
 				t.Fatal(err)
 			}
 			f.settle()
 			g.settle()
-			if fmt.Sprint(f.batches) != fmt.Sprint(g.batches) || observed(f.h, f.m) != observed(g.h, g.m) {
+			if fmt.Sprint(f.batches) != fmt.Sprint(g.batches) || observed(f.h, f.l) != observed(g.h, g.l) {
 				t.Fatalf("seed %d: got\n%v\nwant\n%v", seed, g.batches, f.batches)
 			}
 		}
@@ -372,9 +372,9 @@ func TestOpenCostDoesNotGrowWithBlocks(t *testing.T) {
 		f.add(r, i)
 	}
 	before := f.h.Steps()
-	m := reopened(t, f.h, f.m)
-	if _, more := m.Next(); more || m.Batches() < 40 || f.h.Steps()-before > 10 {
-		t.Errorf("%d batches took %d steps; there are more: %v", m.Batches(), f.h.Steps()-before, more)
+	l := reopened(t, f.h, f.l)
+	if _, more := l.Next(); more || l.Batches() < 40 || f.h.Steps()-before > 10 {
+		t.Errorf("%d batches took %d steps; there are more: %v", l.Batches(), f.h.Steps()-before, more)
 	}
 }
 
@@ -384,7 +384,7 @@ func TestOpenRefusesUnusableCache(t *testing.T) {
 	for i, r := range w.sign(t) {
 		f.add(r, i)
 	}
-	good := saved(f.m)
+	good := saved(f.l)
 	for n := range good {
 		if _, _, err := consensus.Open(f.h, good[:n]); err == nil {
 			t.Errorf("%d of %d bytes are taken", n, len(good))

@@ -54,47 +54,47 @@ type Detector struct {
 }
 
 // Why returns the reason why signing is suspended, or nil.
-func (v *Detector) Why() *reason.Reason { return v.suspendedBy }
+func (d *Detector) Why() *reason.Reason { return d.suspendedBy }
 
 // Proof returns the two header-only records that prove that this device
 // equivocated, or nil if there is no such proof.
-func (v *Detector) Proof() []*record.Record { return v.proof }
+func (d *Detector) Proof() []*record.Record { return d.proof }
 
 // Blocked returns the reason why the device must not sign, either permanently
 // ([Detector.Never]) or for now ([Detector.Why]). It returns nil if the device may sign.
-func (v *Detector) Blocked() *reason.Reason { return cmp.Or(v.Never(), v.suspendedBy) }
+func (d *Detector) Blocked() *reason.Reason { return cmp.Or(d.Never(), d.suspendedBy) }
 
 // Excluded returns the reason why the co-op no longer authorizes this device,
 // together with the user's way back in. It returns nil if the device is
 // authorized or has not joined yet.
-func (v *Detector) Excluded() *reason.Reason {
-	if v.Coop.History().Len() == 0 {
+func (d *Detector) Excluded() *reason.Reason {
+	if d.Coop.History().Len() == 0 {
 		return nil
 	}
-	people, device := v.Coop.People(), v.DataDir.Device().Public()
+	people, device := d.Coop.People(), d.DataDir.Device().Public()
 	if _, err := people.Author(device); err != nil && people.Devices.Has(device) {
-		return v.withAdvice(err)
+		return d.withAdvice(err)
 	}
 	return nil
 }
 
 // Never returns the reason why this device may never sign again, or nil.
-func (v *Detector) Never() *reason.Reason {
-	if v.proof == nil {
+func (d *Detector) Never() *reason.Reason {
+	if d.proof == nil {
 		return nil
 	}
-	return v.withAdvice(member.Forked(v.DataDir.Device().Public()))
+	return d.withAdvice(member.Forked(d.DataDir.Device().Public()))
 }
 
 // withAdvice wraps why, the reason why this device may not sign, in advice on how the
 // user can get back in.
-func (v *Detector) withAdvice(why error) *reason.Reason {
-	if v.Coop.History().Len() == 0 {
+func (d *Detector) withAdvice(why error) *reason.Reason {
+	if d.Coop.History().Len() == 0 {
 		return reason.Of(why)
 	}
-	people := v.Coop.People()
-	d, ok := people.Devices.Get(v.DataDir.Device().Public())
-	m, _ := people.Members.Get(d.Member)
+	people := d.Coop.People()
+	device, ok := people.Devices.Get(d.DataDir.Device().Public())
+	m, _ := people.Members.Get(device.Member)
 	switch {
 	case ok && m.Status == member.StatusLeft:
 		return reason.New("device/out-left", why)
@@ -108,13 +108,13 @@ func (v *Detector) withAdvice(why error) *reason.Reason {
 
 // ReadFork loads the proof of equivocation from the data directory, if there is
 // one.
-func (v *Detector) ReadFork() error {
-	for _, b := range v.DataDir.Secrets().Kept.Fork {
+func (d *Detector) ReadFork() error {
+	for _, b := range d.DataDir.Secrets().Kept.Fork {
 		r, err := record.Decode(b)
 		if err != nil {
 			return err
 		}
-		v.proof = append(v.proof, r)
+		d.proof = append(d.proof, r)
 	}
 	return nil
 }
@@ -123,63 +123,63 @@ func (v *Detector) ReadFork() error {
 // the replica verified. The two records may never arrive by sync, because peers
 // send nothing to such a device. Its records no longer have any effect, so it
 // stops signing.
-func (v *Detector) Forked(proof [2]*record.Record) {
-	v.proof, v.suspendedBy = proof[:], nil
-	err := v.DataDir.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
-	v.warnUnsaved("the proof that this device equivocated", err)
+func (d *Detector) Forked(proof [2]*record.Record) {
+	d.proof, d.suspendedBy = proof[:], nil
+	err := d.DataDir.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
+	d.warnUnsaved("the proof that this device equivocated", err)
 }
 
 // Begin compares the last record that this device signed with the store. If the
 // device may have signed more, it suspends signing. The argument whole reports
 // whether the store reaches the node's last checkpoint.
-func (v *Detector) Begin(whole bool) {
-	if v.proof != nil {
+func (d *Detector) Begin(whole bool) {
+	if d.proof != nil {
 		return // the device never signs again
 	}
-	kept := v.DataDir.Secrets().Kept
+	kept := d.DataDir.Secrets().Kept
 	if kept.Copied {
-		v.othersSigned()
+		d.othersSigned()
 		return
 	}
-	verdict, last := v.DataDir.CheckMarker(func(id record.ID) bool {
-		_, held := v.Coop.History().Find(id)
+	verdict, last := d.DataDir.CheckMarker(func(id record.ID) bool {
+		_, held := d.Coop.History().Find(id)
 		return held
 	})
-	v.lastSeq = max(last, v.ownSeq())
+	d.lastSeq = max(last, d.ownSeq())
 	switch {
 	case verdict == keys.MarkerMoved:
-		v.suspend(untilConfirmed, "home/moved")
+		d.suspend(untilConfirmed, "home/moved")
 	case kept.Joined && !whole:
-		v.suspend(untilRestored, "home/records-gone")
+		d.suspend(untilRestored, "home/records-gone")
 	case verdict == keys.MarkerBehind:
-		v.suspend(untilRestored, "home/put-back")
+		d.suspend(untilRestored, "home/put-back")
 	case verdict == keys.MarkerUnasked:
-		v.suspend(untilAsked, "home/unasked")
+		d.suspend(untilAsked, "home/unasked")
 	default:
 		// A power failure may have lost the last marks but kept their records.
-		v.warnUnsaved("the marker", v.markTip())
+		d.warnUnsaved("the marker", d.markTip())
 	}
 }
 
 // Trust resumes signing on the user's word that there is no other copy of the
 // data directory, and that the device has signed nothing that is missing here.
-func (v *Detector) Trust() error {
-	if v.suspendedBy == nil {
+func (d *Detector) Trust() error {
+	if d.suspendedBy == nil {
 		return nil
 	}
 	// The marker may be ahead of the store, so start it afresh.
-	if err := errors.Join(v.DataDir.Unmark(), v.saveCopied(false)); err != nil {
+	if err := errors.Join(d.DataDir.Unmark(), d.saveCopied(false)); err != nil {
 		return err
 	}
-	return v.resume()
+	return d.resume()
 }
 
 // Mark updates the marker after the records in stored have become durable.
-func (v *Detector) Mark(stored []*record.Record) {
-	own := v.DataDir.Device().Public()
+func (d *Detector) Mark(stored []*record.Record) {
+	own := d.DataDir.Device().Public()
 	for _, r := range slices.Backward(stored) {
-		if r.Device == own && v.suspendedBy == nil {
-			v.warnUnsaved("the marker", v.DataDir.Mark(r.Seq, r.ID))
+		if r.Device == own && d.suspendedBy == nil {
+			d.warnUnsaved("the marker", d.DataDir.Mark(r.Seq, r.ID))
 			return
 		}
 	}
@@ -189,16 +189,16 @@ func (v *Detector) Mark(stored []*record.Record) {
 // the records known to be missing, signing resumes, unless it needs the user's
 // confirmation. If it brought later records of this device, another copy has
 // signed them and may sign again; see [Detector.Copied].
-func (v *Detector) Pulled() {
-	seq := v.ownSeq()
+func (d *Detector) Pulled() {
+	seq := d.ownSeq()
 	switch {
-	case v.suspendedBy == nil || seq < v.lastSeq:
-	case seq > v.lastSeq:
-		v.Copied()
-	case v.until != untilConfirmed:
-		v.warnUnsaved("the marker", v.resume())
-	case v.suspendedBy.Code != "home/asked":
-		v.suspendedBy = reason.New("home/asked", v.suspendedBy)
+	case d.suspendedBy == nil || seq < d.lastSeq:
+	case seq > d.lastSeq:
+		d.Copied()
+	case d.until != untilConfirmed:
+		d.warnUnsaved("the marker", d.resume())
+	case d.suspendedBy.Code != "home/asked":
+		d.suspendedBy = reason.New("home/asked", d.suspendedBy)
 	}
 }
 
@@ -206,78 +206,78 @@ func (v *Detector) Pulled() {
 // what this device signed. If no peer is found within [AskMax], the node calls
 // [Detector.Alone], because a member must be able to work offline. Rollbacks of a
 // whole disk are rare, and most nodes reach a peer first.
-func (v *Detector) Asks() bool { return v.suspendedBy != nil && v.until == untilAsked }
+func (d *Detector) Asks() bool { return d.suspendedBy != nil && d.until == untilAsked }
 
 // Alone resumes signing without a peer's confirmation. Call it only while
 // [Detector.Asks] is true.
-func (v *Detector) Alone() { v.warnUnsaved("the marker", v.resume()) }
+func (d *Detector) Alone() { d.warnUnsaved("the marker", d.resume()) }
 
 // Copied suspends signing, also across restarts, because a record arrived that
 // another copy of this device signed. Only [Detector.Trust] resumes it.
-func (v *Detector) Copied() {
-	v.othersSigned()
-	v.warnUnsaved("that the data directory was copied", v.saveCopied(true))
+func (d *Detector) Copied() {
+	d.othersSigned()
+	d.warnUnsaved("that the data directory was copied", d.saveCopied(true))
 }
 
-func (v *Detector) othersSigned() {
-	v.lastSeq = math.MaxUint64
-	v.suspend(untilConfirmed, "home/copy-signed")
+func (d *Detector) othersSigned() {
+	d.lastSeq = math.MaxUint64
+	d.suspend(untilConfirmed, "home/copy-signed")
 }
 
-func (v *Detector) saveCopied(copied bool) error {
-	if v.DataDir.Secrets().Kept.Copied == copied {
+func (d *Detector) saveCopied(copied bool) error {
+	if d.DataDir.Secrets().Kept.Copied == copied {
 		return nil
 	}
-	return v.DataDir.Keep(func(k *keys.Kept) { k.Copied = copied })
+	return d.DataDir.Keep(func(k *keys.Kept) { k.Copied = copied })
 }
 
 // suspend withholds the device key and tells the user why.
-func (v *Detector) suspend(until condition, code string) {
-	v.suspendedBy, v.until = reason.New(code), until
-	v.Say(v.suspendedBy)
-	v.Sign(nil)
+func (d *Detector) suspend(until condition, code string) {
+	d.suspendedBy, d.until = reason.New(code), until
+	d.Say(d.suspendedBy)
+	d.Sign(nil)
 }
 
 // resume returns the device key to the replica, once all of the device's records
 // are held.
-func (v *Detector) resume() error {
-	if err := v.markTip(); err != nil {
+func (d *Detector) resume() error {
+	if err := d.markTip(); err != nil {
 		return err
 	}
-	v.suspendedBy = nil
-	v.Sign(v.DataDir.Device())
-	v.Say(reason.New("home/signs-again"))
+	d.suspendedBy = nil
+	d.Sign(d.DataDir.Device())
+	d.Say(reason.New("home/signs-again"))
 	return nil
 }
 
 // markTip sets the marker to the latest record of this device that is held.
-func (v *Detector) markTip() error {
-	tips := v.ownTips()
+func (d *Detector) markTip() error {
+	tips := d.ownTips()
 	switch len(tips) {
 	case 0:
-		return v.DataDir.Mark(0, record.ID{})
+		return d.DataDir.Mark(0, record.ID{})
 	case 1:
-		at := v.Coop.History().At(tips[0])
-		return v.DataDir.Mark(at.Seq, at.ID)
+		at := d.Coop.History().At(tips[0])
+		return d.DataDir.Mark(at.Seq, at.ID)
 	}
 	return nil
 }
 
 // ownSeq returns the highest sequence number of this device that is held.
-func (v *Detector) ownSeq() (seq uint64) {
-	for _, tip := range v.ownTips() {
-		seq = max(seq, v.Coop.History().At(tip).Seq)
+func (d *Detector) ownSeq() (seq uint64) {
+	for _, tip := range d.ownTips() {
+		seq = max(seq, d.Coop.History().At(tip).Seq)
 	}
 	return seq
 }
 
-func (v *Detector) ownTips() []history.Ref {
-	return v.Coop.History().TipsOf(v.DataDir.Device().Public())
+func (d *Detector) ownTips() []history.Ref {
+	return d.Coop.History().TipsOf(d.DataDir.Device().Public())
 }
 
 // warnUnsaved logs a failure to save what.
-func (v *Detector) warnUnsaved(what string, err error) {
+func (d *Detector) warnUnsaved(what string, err error) {
 	if err != nil {
-		v.Log.Warn("cannot save "+what, "error", err)
+		d.Log.Warn("cannot save "+what, "error", err)
 	}
 }

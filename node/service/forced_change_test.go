@@ -17,12 +17,12 @@ import (
 func TestMembersReplaceTellersBySigningFile(t *testing.T) {
 	ana, others := willow(t, "Bo", "Chi")
 	bo, chi := others[0], others[1]
-	w := tellers.ReplaceTellers{Tellers: []string{"Bo", "Chi"}}
-	if _, err := w.Terms(bo.author()); !reason.Is(err, "reseat/not-needed") {
+	cmd := tellers.ReplaceTellers{Tellers: []string{"Bo", "Chi"}}
+	if _, err := cmd.Terms(bo.author()); !reason.Is(err, "reseat/not-needed") {
 		t.Errorf("while Ana can be reached: got %v", err)
 	}
 	bo.alone = true
-	r, err := w.Terms(bo.author())
+	r, err := cmd.Terms(bo.author())
 	if err != nil || r.After != bo.state().Last || !slices.Equal(r.Tellers, []record.Key{bo.key.Public(), chi.key.Public()}) {
 		t.Fatalf("got %v, %+v", err, r)
 	}

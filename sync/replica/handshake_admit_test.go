@@ -46,10 +46,10 @@ func TestStrangerLearnsNothing(t *testing.T) {
 
 // TestProtocolListsHandshakeCodes checks that the specification lists every reason code of the handshake.
 func TestProtocolListsHandshakeCodes(t *testing.T) {
-	source, protocol := must(os.ReadFile("door.go")), must(os.ReadFile("../../docs/protocol/sync.md"))
+	source, protocol := must(os.ReadFile("handshake_admit.go")), must(os.ReadFile("../../docs/protocol/sync.md"))
 	codes := regexp.MustCompile(`"((?:door|wait)/[a-z-]+)"`).FindAllSubmatch(source, -1)
 	if len(codes) < 20 {
-		t.Errorf("%d codes are in door.go", len(codes))
+		t.Errorf("%d codes are in handshake_admit.go", len(codes))
 	}
 	for _, code := range codes {
 		if !bytes.Contains(protocol, fmt.Appendf(nil, "`%s`", code[1])) {

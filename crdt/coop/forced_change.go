@@ -184,13 +184,13 @@ func (c *Coop) verifyConsent(r *forcedChange, s member.Consent) bool {
 
 // startBranch returns the branch that a re-seating starts.
 func (c *Coop) startBranch(below *branch, r *forcedChange) *branch {
-	m := consensus.ForcedChange(below.log, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
-	c.restoreHold(m, r.id)
-	l := c.forcedBranch(m, below, r)
-	l.by = r
-	l.below = below
-	c.noteReverted(l)
-	return l
+	l := consensus.ForcedChange(below.log, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
+	c.restoreHold(l, r.id)
+	b := c.forcedBranch(l, below, r)
+	b.by = r
+	b.below = below
+	c.noteReverted(b)
+	return b
 }
 
 // forcedActs returns the state at a re-seating's branch point, with its tellers

@@ -82,17 +82,17 @@ func (p past) read(t *testing.T) past {
 func (p past) load(ref history.Ref) *record.Record { return p.records[ref] }
 
 // saver returns a Cacher for a new store that holds the first records.
-func (p past) saver(t *testing.T, records int) (c *snapshot.Saver, dir string) {
+func (p past) saver(t *testing.T, records int) (s *snapshot.Saver, dir string) {
 	dataDir, err := keys.Open(p.DataDir.Dir())
 	check(t, err)
 	dir = t.TempDir()
-	s, err := store.Open(dir)
+	other, err := store.Open(dir)
 	check(t, err)
-	t.Cleanup(func() { check(t, errors.Join(s.Close(), dataDir.Close())) })
+	t.Cleanup(func() { check(t, errors.Join(other.Close(), dataDir.Close())) })
 	if records > 0 {
-		check(t, s.Append(p.records[:records]))
+		check(t, other.Append(p.records[:records]))
 	}
-	return &snapshot.Saver{Store: s, Coop: coop.New(p.load), Log: slog.New(slog.DiscardHandler), DataDir: dataDir, Load: p.load}, dir
+	return &snapshot.Saver{Store: other, Coop: coop.New(p.load), Log: slog.New(slog.DiscardHandler), DataDir: dataDir, Load: p.load}, dir
 }
 
 func check(t *testing.T, err error) {
@@ -107,20 +107,20 @@ func check(t *testing.T, err error) {
 func TestStartKeepsOneStepInHeap(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
-	c, _ := p.saver(t, len(p.records))
+	s, _ := p.saver(t, len(p.records))
 	ahead, told := 0, 0
-	c.Reading = func(done, _ int) { told = done }
-	c.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-c.Covers()); return p.load(ref) }
-	check(t, c.Restore())
-	if ahead >= step || c.Covers() != len(p.records) {
-		t.Errorf("it read %d records ahead of its caches, which cover %d of %d", ahead, c.Covers(), len(p.records))
+	s.Reading = func(done, _ int) { told = done }
+	s.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-s.Covers()); return p.load(ref) }
+	check(t, s.Restore())
+	if ahead >= step || s.Covers() != len(p.records) {
+		t.Errorf("it read %d records ahead of its caches, which cover %d of %d", ahead, s.Covers(), len(p.records))
 	}
-	if c.Coop.State().Digest() != p.want.Digest() || told < c.Covers()-step {
+	if s.Coop.State().Digest() != p.want.Digest() || told < s.Covers()-step {
 		t.Errorf("another state, or nobody heard how far it is behind %d", told)
 	}
 
-	check(t, c.Store.DeleteCache(store.Fold))
-	if check(t, c.Restore()); c.Covers() != len(p.records) {
+	check(t, s.Store.DeleteCache(store.Fold))
+	if check(t, s.Restore()); s.Covers() != len(p.records) {
 		t.Error("beside a whole graph all was folded at once")
 	}
 }
@@ -130,24 +130,24 @@ func TestStartKeepsOneStepInHeap(t *testing.T) {
 func TestInterruptedStartResumes(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
-	c, _ := p.saver(t, len(p.records))
-	c.Load = func(ref history.Ref) *record.Record {
+	s, _ := p.saver(t, len(p.records))
+	s.Load = func(ref history.Ref) *record.Record {
 		if ref > 2*step {
 			runtime.Goexit()
 		}
 		return p.load(ref)
 	}
 	var cut sync.WaitGroup
-	cut.Go(func() { _ = c.Restore() })
+	cut.Go(func() { _ = s.Restore() })
 	cut.Wait()
 	again := 0
-	c.Load = func(ref history.Ref) *record.Record {
+	s.Load = func(ref history.Ref) *record.Record {
 		if ref < step {
 			again++
 		}
 		return p.load(ref)
 	}
-	if check(t, c.Restore()); again >= step || c.Coop.State().Digest() != p.want.Digest() {
+	if check(t, s.Restore()); again >= step || s.Coop.State().Digest() != p.want.Digest() {
 		t.Errorf("it read %d records of the first step again, or has another state", again)
 	}
 }
@@ -157,17 +157,17 @@ func TestInterruptedStartResumes(t *testing.T) {
 func TestStepsCacheNothingContradictory(t *testing.T) {
 	tier.Long(t)
 	for name, change := range map[string]func(*testing.T, past, *snapshot.Saver, string){
-		"an anchor that was not stored": func(t *testing.T, _ past, c *snapshot.Saver, _ string) {
-			check(t, c.DataDir.Keep(func(k *keys.Kept) { k.Anchors = nil }))
+		"an anchor that was not stored": func(t *testing.T, _ past, s *snapshot.Saver, _ string) {
+			check(t, s.DataDir.Keep(func(k *keys.Kept) { k.Anchors = nil }))
 		},
-		"an erased body that is still stored": func(t *testing.T, p past, c *snapshot.Saver, _ string) {
+		"an erased body that is still stored": func(t *testing.T, p past, s *snapshot.Saver, _ string) {
 			for at, r := range p.records {
 				if r.ID == p.erased.ID {
 					p.records[at] = p.erased
 				}
 			}
 			t.Cleanup(func() {
-				if !c.Coop.BodiesChanged() {
+				if !s.Coop.BodiesChanged() {
 					t.Error("nobody will take the body out of the store")
 				}
 			})
@@ -179,11 +179,11 @@ func TestStepsCacheNothingContradictory(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := newHistory(t, "")
-			c, dir := p.saver(t, len(p.records))
-			change(t, p, c, dir)
-			check(t, c.Restore())
-			if same := c.Coop.State().Digest() == p.want.Digest(); !same || c.Covers() == len(p.records) {
-				t.Errorf("the same state: %v; %d of %d records were cached", same, c.Covers(), len(p.records))
+			s, dir := p.saver(t, len(p.records))
+			change(t, p, s, dir)
+			check(t, s.Restore())
+			if same := s.Coop.State().Digest() == p.want.Digest(); !same || s.Covers() == len(p.records) {
+				t.Errorf("the same state: %v; %d of %d records were cached", same, s.Covers(), len(p.records))
 			}
 		})
 	}
@@ -191,20 +191,20 @@ func TestStepsCacheNothingContradictory(t *testing.T) {
 
 // stream adds all records without a pause, and returns the state after each
 // switch to new caches.
-func (p past) stream(t *testing.T, c *snapshot.Saver) (states []*coop.State) {
+func (p past) stream(t *testing.T, s *snapshot.Saver) (states []*coop.State) {
 	for _, r := range p.records {
-		_, _, err := c.Coop.Add(r)
-		check(t, errors.Join(err, c.Store.Append([]*record.Record{r})))
-		c.Came()
-		if left, owed := c.Due(); owed && left <= 0 {
-			graph, folded := c.Coop.History(), c.Coop.State()
-			if check(t, c.SeeTo()); c.Coop.History() == graph || c.Covers() != graph.Len() {
-				t.Fatalf("it does not go on from caches of %d records, but of %d", graph.Len(), c.Covers())
+		_, _, err := s.Coop.Add(r)
+		check(t, errors.Join(err, s.Store.Append([]*record.Record{r})))
+		s.Came()
+		if left, owed := s.Due(); owed && left <= 0 {
+			graph, folded := s.Coop.History(), s.Coop.State()
+			if check(t, s.SeeTo()); s.Coop.History() == graph || s.Covers() != graph.Len() {
+				t.Fatalf("it does not go on from caches of %d records, but of %d", graph.Len(), s.Covers())
 			}
-			if c.Coop.State().Digest() != folded.Digest() {
+			if s.Coop.State().Digest() != folded.Digest() {
 				t.Fatal("it is not as it was")
 			}
-			states = append(states, c.Coop.State())
+			states = append(states, s.Coop.State())
 		}
 	}
 	return states
@@ -216,11 +216,11 @@ func (p past) stream(t *testing.T, c *snapshot.Saver) (states []*coop.State) {
 func TestBusyNodeStillFreesEachStep(t *testing.T) {
 	tier.Long(t)
 	p := newHistory(t, "")
-	c, _ := p.saver(t, 0)
-	if got, want := len(p.stream(t, c)), len(p.records)/step; got != want {
+	s, _ := p.saver(t, 0)
+	if got, want := len(p.stream(t, s)), len(p.records)/step; got != want {
 		t.Errorf("it went on %d times, want %d", got, want)
 	}
-	if c.Coop.State().Digest() != p.want.Digest() {
+	if s.Coop.State().Digest() != p.want.Digest() {
 		t.Error("another state")
 	}
 }
@@ -233,7 +233,7 @@ func TestReplacedCacheStaysMappedWhileUsed(t *testing.T) {
 		t.Skip("it reads /proc")
 	}
 	p := newHistory(t, strings.Repeat("ß", 9000)) // large enough for the caches to be memory-mapped
-	c, dir := p.saver(t, 0)
+	s, dir := p.saver(t, 0)
 	awaitMapped := func(want int) {
 		t.Helper()
 		for end := time.Now().Add(time.Minute); ; time.Sleep(10 * time.Millisecond) {
@@ -247,7 +247,7 @@ func TestReplacedCacheStaysMappedWhileUsed(t *testing.T) {
 			}
 		}
 	}
-	first := p.stream(t, c)[1].Listings // the first with a MiB
+	first := p.stream(t, s)[1].Listings // the first with a MiB
 	awaitMapped(2)
 	for _, l := range first.All() {
 		if l.Title == "" {
@@ -262,9 +262,9 @@ func TestLimitOnOperationsGrowsWithTheCoop(t *testing.T) {
 	p := newHistory(t, "")
 	defer func(usual int) { heaplimit.Acts = usual }(heaplimit.Acts)
 	heaplimit.Acts = 5
-	c, _ := p.saver(t, 0)
-	check(t, c.Restore())
-	states := p.stream(t, c)
+	s, _ := p.saver(t, 0)
+	check(t, s.Restore())
+	states := p.stream(t, s)
 	first, last := states[0].Records, states[len(states)-1].Records-states[len(states)-2].Records
 	if first > step/4 || last != step {
 		t.Errorf("the first switch came after %d records, and the last after %d more", first, last)

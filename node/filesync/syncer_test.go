@@ -96,14 +96,14 @@ func TestExtraRecipientsDisplaceNobody(t *testing.T) {
 		{many - 1, member.Member{Status: member.StatusMember}},
 		{many - 1, member.Member{Status: member.StatusAssociate, Since: -1}},
 	} {
-		c := nodetest.Found(t, nodetest.NewStreet(), "Ana").FileSyncer()
+		s := nodetest.Found(t, nodetest.NewStreet(), "Ana").FileSyncer()
 		adds := func(i int, m member.Member) {
-			in, key := c.Replica.Coop().People(), keys[i].Public()
+			in, key := s.Replica.Coop().People(), keys[i].Public()
 			in.Members.Put(m.ID, m)
 			in.Devices.Put(key, member.Device{Key: key, Member: m.ID})
 		}
-		ask := c.Ask
-		c.Ask = func(ctx context.Context, f func()) error {
+		ask := s.Ask
+		s.Ask = func(ctx context.Context, f func()) error {
 			return ask(ctx, func() {
 				for i := range many - 1 {
 					owner := i % test.others
@@ -115,7 +115,7 @@ func TestExtraRecipientsDisplaceNobody(t *testing.T) {
 			})
 		}
 		var file bytes.Buffer
-		if err := c.Write(t.Context(), &file, filesync.Order{}, func(int) {}); err != nil {
+		if err := s.Write(t.Context(), &file, filesync.Order{}, func(int) {}); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := bundle.Open(&file, "", keys[many-1]); err != nil {
@@ -222,10 +222,10 @@ func TestPreviewImportsNothing(t *testing.T) {
 func TestCancelledImportLeavesNothingOpen(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	file, _ := writes(t, ana, filesync.Order{})
-	c := others[0].FileSyncer()
+	s := others[0].FileSyncer()
 	ctx, leave := context.WithCancel(t.Context())
-	do, begun, last := c.Do, false, error(nil)
-	c.Do = func(ctx context.Context, f func() error) error {
+	do, begun, last := s.Do, false, error(nil)
+	s.Do = func(ctx context.Context, f func() error) error {
 		if last = ctx.Err(); last != nil { // the event loop may still happen to run it
 			return last
 		}
@@ -235,7 +235,7 @@ func TestCancelledImportLeavesNothingOpen(t *testing.T) {
 		begun = true
 		return do(context.WithoutCancel(ctx), f)
 	}
-	_, err := c.Read(ctx, bytes.NewReader(file), "", false)
+	_, err := s.Read(ctx, bytes.NewReader(file), "", false)
 	if !errors.Is(err, context.Canceled) || last != nil {
 		t.Errorf("the reading ends with %v, and what it had begun with %v", err, last)
 	}

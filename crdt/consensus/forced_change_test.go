@@ -40,7 +40,7 @@ func (f *tellerMachine) forced(w *world, r forcedChange) *tellerMachine {
 	at := slices.IndexFunc(f.batches, func(b batch) bool { return b.leader == r.after })
 	g := &tellerMachine{t: f.t, h: f.h, order: slices.Clone(f.order), list: r.tellers, batches: slices.Clone(f.batches[:at+1])}
 	g.openList, g.openBatches = g.list, at+1
-	g.m = consensus.ForcedChange(f.m, after, by, keysOf(r.tellers))
+	g.l = consensus.ForcedChange(f.l, after, by, keysOf(r.tellers))
 	g.settle()
 	return g
 }
@@ -52,10 +52,10 @@ func (f *tellerMachine) checkForced(w *world, view bitset, r forcedChange) (epoc
 	if fmt.Sprint(f.batches) != fmt.Sprint(want) {
 		f.t.Fatalf("seed %d: %v: got batches\n%v, want\n%v", w.seed, r, f.batches, want)
 	}
-	if got := f.m.Batches(); got != len(want)+1 {
+	if got := f.l.Batches(); got != len(want)+1 {
 		f.t.Fatalf("seed %d: got %d batches counted, want %d and the re-seating", w.seed, got, len(want))
 	}
-	got := f.m.Epochs()
+	got := f.l.Epochs()
 	got = got[len(got)-len(own):]
 	for i, e := range own {
 		if got[i].Anchor != w.recs[e.anchor].id || !slices.Equal(got[i].Tellers, keysOf(e.tellers)) {
@@ -67,12 +67,12 @@ func (f *tellerMachine) checkForced(w *world, view bitset, r forcedChange) (epoc
 		committed.join(w.recs[b.leader].past)
 	}
 	for ref, i := range f.order {
-		if got := f.m.Committed(history.Ref(ref)); got != committed.has(i) {
+		if got := f.l.Committed(history.Ref(ref)); got != committed.has(i) {
 			f.t.Fatalf("seed %d: record %d minuted: got %v", w.seed, i, got)
 		}
 	}
 	f.checkSince(w, view, r, want, own)
-	f.checkPeople(own[len(own)-1], len(f.m.Epochs())-1, view)
+	f.checkPeople(own[len(own)-1], len(f.l.Epochs())-1, view)
 	return len(own)
 }
 
@@ -108,10 +108,10 @@ func (f *tellerMachine) checkSince(w *world, view bitset, r forcedChange, want [
 		if batches, _ := newJudge(w, nil, rules{}).forced(unaware, r); len(batches) > 0 {
 			committed = batches[len(batches)-1].leader
 		}
-		if got := f.order[f.m.CommittedWithout(after, unheard)]; got != committed {
+		if got := f.order[f.l.CommittedWithout(after, unheard)]; got != committed {
 			f.t.Fatalf("seed %d: without %d the log ends at %d, want %d", w.seed, x, got, committed)
 		}
-		for _, ref := range f.m.Between(after, f.m.LastWithout(after, unheard)) {
+		for _, ref := range f.l.Between(after, f.l.LastWithout(after, unheard)) {
 			since = append(since, f.order[ref])
 		}
 		slices.Sort(since)
@@ -145,7 +145,7 @@ func TestForcedChangeFollowsTheSpecification(t *testing.T) {
 			view.set(i)
 			if g != nil {
 				g.order = append(g.order, i)
-				g.m.Add(history.Ref(n))
+				g.l.Add(history.Ref(n))
 				g.settle()
 			} else if view.has(r.by) && slices.Contains(f.leaders(), r.after) {
 				g = f.forced(w, r)
@@ -154,17 +154,17 @@ func TestForcedChangeFollowsTheSpecification(t *testing.T) {
 				continue
 			}
 			g.checkForced(w, view, r)
-			again := reopened(t, g.h, g.m)
-			if observed(g.h, again) != observed(g.h, g.m) {
+			again := reopened(t, g.h, g.l)
+			if observed(g.h, again) != observed(g.h, g.l) {
 				t.Fatalf("seed %d: restored other minutes", seed)
 			}
-			g.m = again
+			g.l = again
 		}
 		epochs += g.checkForced(w, view, r)
 		batches += len(g.batches)
 
 		from := *g
-		from.m, from.list, from.batches = g.m.Again(), r.tellers, g.batches[:slices.IndexFunc(g.batches, func(b batch) bool { return b.leader == r.after })+1]
+		from.l, from.list, from.batches = g.l.Again(), r.tellers, g.batches[:slices.IndexFunc(g.batches, func(b batch) bool { return b.leader == r.after })+1]
 		from.settle()
 		from.checkForced(w, view, r)
 	}
@@ -187,10 +187,10 @@ func TestPinnedBranchPointCannotBeReverted(t *testing.T) {
 	for _, held := range []bool{false, true} {
 		f := newTellerMachine(t, s.w.tellers)
 		add(f, 0, 1, first)
-		if in, ok := f.m.Place(f.m.Last()); in != 0 || !ok {
+		if in, ok := f.l.Place(f.l.Last()); in != 0 || !ok {
 			t.Fatalf("the last leader is in epoch %d, %v", in, ok)
 		}
-		if held && (!f.m.Hold(2, 0) || f.m.Hold(2, 0) || f.m.Held() != 2) {
+		if held && (!f.l.Hold(2, 0) || f.l.Hold(2, 0) || f.l.Held() != 2) {
 			t.Error("held on to the last leader: new, and new no more")
 		}
 		add(f, second)
@@ -201,18 +201,18 @@ func TestPinnedBranchPointCannotBeReverted(t *testing.T) {
 		if !held {
 			continue
 		}
-		if again := reopened(t, f.h, f.m); again.Last() != f.m.Last() || again.Held() != 2 {
+		if again := reopened(t, f.h, f.l); again.Last() != f.l.Last() || again.Held() != 2 {
 			t.Errorf("restored: last leader %d, held %d", again.Last(), again.Held())
 		}
 		fresh := newTellerMachine(t, s.w.tellers)
 		fresh.late = true
 		add(fresh, 0, 1, first, second)
-		fresh.m.Hold(2, 0)
+		fresh.l.Hold(2, 0)
 		fresh.settle()
 		if got := fmt.Sprint(fresh.leaders()); got != fmt.Sprint([]int{1, first}) {
 			t.Errorf("held from the start: got leaders %v", got)
 		}
-		if !f.m.Hold(history.None, 0) {
+		if !f.l.Hold(history.None, 0) {
 			t.Error("let go: nothing new")
 		}
 		f.settle()
@@ -232,8 +232,8 @@ func TestCommittedWithoutFindsAnchorsThatAreNotFinal(t *testing.T) {
 			f.add(r, i)
 		}
 		for ref, x := range f.order {
-			got := f.m.CommittedWithout(0, history.Ref(ref))
-			if got == f.m.LastWithout(0, history.Ref(ref)) {
+			got := f.l.CommittedWithout(0, history.Ref(ref))
+			if got == f.l.LastWithout(0, history.Ref(ref)) {
 				continue
 			}
 			unaware := newBitset(maxRecords)

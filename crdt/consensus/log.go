@@ -55,9 +55,9 @@ type Log struct {
 // that its invitation names. While h lacks the next such anchor, nothing more is
 // committed. New panics unless there are 1 to [MaxTellers] distinct tellers.
 func New(h *history.History, tellers []record.Key, anchors ...record.ID) *Log {
-	m := empty(h, anchors)
-	m.openEpoch(0, tellers)
-	return m
+	l := empty(h, anchors)
+	l.openEpoch(0, tellers)
+	return l
 }
 
 func empty(h *history.History, anchors []record.ID) *Log {
@@ -70,28 +70,28 @@ func empty(h *history.History, anchors []record.ID) *Log {
 }
 
 // openEpoch appends an epoch without adding its blocks.
-func (m *Log) openEpoch(anchor history.Ref, tellers []record.Key) *epoch {
+func (l *Log) openEpoch(anchor history.Ref, tellers []record.Key) *epoch {
 	if err := checkTellers(tellers); err != nil {
 		panic("minutes: " + err.Error())
 	}
-	e := newEpoch(m.h, anchor, tellers)
-	n := len(m.epochs)
+	e := newEpoch(l.h, anchor, tellers)
+	n := len(l.epochs)
 	if n > 0 {
-		e.before = m.epochs[n-1]
+		e.before = l.epochs[n-1]
 	}
-	if n < len(m.anchors) {
-		e.until = m.anchors[n]
+	if n < len(l.anchors) {
+		e.until = l.anchors[n]
 	}
-	if n <= len(m.anchors) {
-		m.stored = n
+	if n <= len(l.anchors) {
+		l.stored = n
 	}
-	if n == m.holdIn {
-		e.hold = m.hold
+	if n == l.holdIn {
+		e.hold = l.hold
 	}
 	for _, t := range tellers {
-		m.sat[t] = true
+		l.sat[t] = true
 	}
-	m.epochs = append(m.epochs, e)
+	l.epochs = append(l.epochs, e)
 	return e
 }
 
@@ -107,15 +107,15 @@ func checkTellers(tellers []record.Key) error {
 	return nil
 }
 
-func (m *Log) top() *epoch { return m.epochs[len(m.epochs)-1] }
+func (l *Log) top() *epoch { return l.epochs[len(l.epochs)-1] }
 
 // Add processes the history's records up to and including ref, skipping those
 // already added. Call it for every admitted record, in order of admission.
-func (m *Log) Add(ref history.Ref) {
-	for ; m.added <= ref; m.added++ {
-		if n := m.h.At(m.added); m.sat[n.Device] {
-			m.counted++
-			m.count(m.added, n)
+func (l *Log) Add(ref history.Ref) {
+	for ; l.added <= ref; l.added++ {
+		if n := l.h.At(l.added); l.sat[n.Device] {
+			l.counted++
+			l.count(l.added, n)
 		}
 	}
 }
@@ -123,12 +123,12 @@ func (m *Log) Add(ref history.Ref) {
 // count adds a record to the epochs in which it is a block. Once a device has a
 // block in the stored epoch, earlier epochs skip its records, which could prove
 // nothing new there.
-func (m *Log) count(ref history.Ref, n history.Vertex) {
-	from := m.stored
-	for from > 0 && m.epochs[from].block(n.Prev) == nil {
+func (l *Log) count(ref history.Ref, n history.Vertex) {
+	from := l.stored
+	for from > 0 && l.epochs[from].block(n.Prev) == nil {
 		from--
 	}
-	for _, e := range m.epochs[from:] {
+	for _, e := range l.epochs[from:] {
 		e.add(ref, n)
 	}
 }
@@ -136,58 +136,58 @@ func (m *Log) count(ref history.Ref, n history.Vertex) {
 // Seat starts a new epoch whose anchor is the leader of the last batch from
 // [Log.Next]. The state machine calls it when that batch changed the list of
 // tellers. It panics unless there are 1 to [MaxTellers] distinct tellers.
-func (m *Log) Seat(tellers []record.Key) {
-	anchor := m.Last()
-	if n := len(m.epochs) - 1; n < len(m.anchors) && m.anchors[n] != m.h.ID(anchor) {
-		m.anchors = m.anchors[:n] // the given anchors contradict the batches that led here
+func (l *Log) Seat(tellers []record.Key) {
+	anchor := l.Last()
+	if n := len(l.epochs) - 1; n < len(l.anchors) && l.anchors[n] != l.h.ID(anchor) {
+		l.anchors = l.anchors[:n] // the given anchors contradict the batches that led here
 	}
-	e := m.openEpoch(anchor, tellers)
+	e := l.openEpoch(anchor, tellers)
 	var refs []history.Ref
 	for _, t := range tellers {
-		refs = append(refs, m.h.Wrote(t, anchor+1, m.added)...)
+		refs = append(refs, l.h.Wrote(t, anchor+1, l.added)...)
 	}
 	slices.Sort(refs)
 	for _, ref := range refs {
-		e.add(ref, m.h.At(ref))
+		e.add(ref, l.h.At(ref))
 	}
 }
 
 // Next delivers the next committed batch. It returns false if there is none, or if
 // delivered batches were reverted; see [Log.TakenBack].
-func (m *Log) Next() (Batch, bool) {
-	e := m.top()
+func (l *Log) Next() (Batch, bool) {
+	e := l.top()
 	e.plan()
-	if len(e.ahead) == 0 || m.revisableEpoch().isReverted() {
+	if len(e.ahead) == 0 || l.revisableEpoch().isReverted() {
 		return Batch{}, false
 	}
-	l := e.ahead[0]
-	b := Batch{Leader: l.ref, Records: m.between(m.Last(), l.ref), Opens: len(e.handed) == 0}
-	e.markDelivered(l)
-	m.stored = len(m.epochs) - 1
-	m.batches++
+	leader := e.ahead[0]
+	b := Batch{Leader: leader.ref, Records: l.between(l.Last(), leader.ref), Opens: len(e.handed) == 0}
+	e.markDelivered(leader)
+	l.stored = len(l.epochs) - 1
+	l.batches++
 	return b, true
 }
 
 // between returns the ancestors of to that are not ancestors of from, in batch
 // order.
-func (m *Log) between(from, to history.Ref) []history.Ref {
+func (l *Log) between(from, to history.Ref) []history.Ref {
 	records := []history.Ref{to}
 	found := map[history.Ref]bool{to: true}
 	visit := func(ref history.Ref) {
-		if ref != history.None && !found[ref] && !m.h.InPast(ref, from) {
+		if ref != history.None && !found[ref] && !l.h.InPast(ref, from) {
 			found[ref] = true
 			records = append(records, ref)
 		}
 	}
 	for i := 0; i < len(records); i++ {
-		n := m.h.At(records[i])
+		n := l.h.At(records[i])
 		visit(n.Prev)
 		for _, p := range n.Parents {
 			visit(p)
 		}
 	}
 	slices.SortFunc(records, func(a, b history.Ref) int {
-		if m.h.Before(a, b) {
+		if l.h.Before(a, b) {
 			return -1
 		}
 		return 1
@@ -196,39 +196,39 @@ func (m *Log) between(from, to history.Ref) []history.Ref {
 }
 
 // revisableEpoch returns the epoch whose batches can still be reverted.
-func (m *Log) revisableEpoch() *epoch { return m.epochs[m.stored] }
+func (l *Log) revisableEpoch() *epoch { return l.epochs[l.stored] }
 
 // TakenBack reports whether delivered batches were reverted, which takes more than
 // f equivocating tellers. If so, to is the number of batches that remain, counted
 // from the last one with [Batch.Opens] inclusive. [Log.Next] then delivers the
 // replacements, and any later call of Seat is undone. To replay from the start of
 // that epoch instead, call [Log.Rewind].
-func (m *Log) TakenBack() (to int, ok bool) {
-	e := m.revisableEpoch()
+func (l *Log) TakenBack() (to int, ok bool) {
+	e := l.revisableEpoch()
 	if !e.isReverted() {
 		return 0, false
 	}
-	m.forget(e.stay)
+	l.forget(e.stay)
 	return e.stay, true
 }
 
 // Rewind makes [Log.Next] deliver the batches again, starting with the last
 // one with [Batch.Opens].
-func (m *Log) Rewind() { m.PutBack(len(m.revisableEpoch().handed)) }
+func (l *Log) Rewind() { l.PutBack(len(l.revisableEpoch().handed)) }
 
 // PutBack makes [Log.Next] deliver the last n batches again, and undoes any
 // later call of Seat. None of them may precede the last one with [Batch.Opens].
-func (m *Log) PutBack(n int) {
-	e := m.revisableEpoch()
-	m.forget(len(e.handed) - n)
+func (l *Log) PutBack(n int) {
+	e := l.revisableEpoch()
+	l.forget(len(e.handed) - n)
 	e.planned = false
 }
 
 // forget marks all but the first n batches of the revisable epoch as undelivered.
-func (m *Log) forget(n int) {
-	e := m.revisableEpoch()
-	m.epochs = m.epochs[:m.stored+1]
-	m.batches -= len(e.handed) - n
+func (l *Log) forget(n int) {
+	e := l.revisableEpoch()
+	l.epochs = l.epochs[:l.stored+1]
+	l.batches -= len(e.handed) - n
 	for _, ref := range e.handed[n:] {
 		e.leaderOf(ref).place = 0
 	}
@@ -237,8 +237,8 @@ func (m *Log) forget(n int) {
 
 // Last returns the leader of the last delivered batch. If there is none, it
 // returns the founding record or the re-seating's branch point.
-func (m *Log) Last() history.Ref {
-	e := m.top()
+func (l *Log) Last() history.Ref {
+	e := l.top()
 	if n := len(e.handed); n > 0 {
 		return e.handed[n-1]
 	}
@@ -247,24 +247,24 @@ func (m *Log) Last() history.Ref {
 
 // Committed reports whether a record is committed, that is, in a delivered batch.
 // The founding record always is.
-func (m *Log) Committed(ref history.Ref) bool { return m.h.InPast(ref, m.Last()) }
+func (l *Log) Committed(ref history.Ref) bool { return l.h.InPast(ref, l.Last()) }
 
 // Batches returns the number of delivered batches. A re-seating counts as one.
-func (m *Log) Batches() int { return m.batches }
+func (l *Log) Batches() int { return l.batches }
 
 // Counted returns the number of tellers' records added since [New] or [Open]. The
 // result of [Log.LastWithout] can change only when this does.
-func (m *Log) Counted() int { return m.counted }
+func (l *Log) Counted() int { return l.counted }
 
 // Epochs returns all epochs so far. The last may still be reverted while it has no
 // batch.
-func (m *Log) Epochs() []Epoch {
-	return append(slices.Clone(m.base), m.ownEpochs()...)
+func (l *Log) Epochs() []Epoch {
+	return append(slices.Clone(l.base), l.ownEpochs()...)
 }
 
-func (m *Log) ownEpochs() []Epoch {
+func (l *Log) ownEpochs() []Epoch {
 	var epochs []Epoch
-	for _, e := range m.epochs {
+	for _, e := range l.epochs {
 		epochs = append(epochs, e.describe())
 	}
 	return epochs
@@ -278,21 +278,21 @@ func (e *epoch) describe() Epoch {
 // once its epoch has a batch. A node must keep them permanently, separate from its
 // caches, and pass them to [New] when it rebuilds the log. An invitation names
 // them by their hash.
-func (m *Log) Anchors() []record.ID {
+func (l *Log) Anchors() []record.ID {
 	var anchors []record.ID
-	for _, e := range m.base[min(1, len(m.base)):] {
+	for _, e := range l.base[min(1, len(l.base)):] {
 		anchors = append(anchors, e.Anchor)
 	}
-	if m.base != nil && m.Begun() {
-		anchors = append(anchors, m.h.ID(m.epochs[0].anchor))
+	if l.base != nil && l.Begun() {
+		anchors = append(anchors, l.h.ID(l.epochs[0].anchor))
 	}
-	return append(anchors, m.ownAnchors()...)
+	return append(anchors, l.ownAnchors()...)
 }
 
-func (m *Log) ownAnchors() []record.ID {
+func (l *Log) ownAnchors() []record.ID {
 	var anchors []record.ID
-	for _, e := range m.epochs[1 : m.stored+1] {
-		anchors = append(anchors, m.h.ID(e.anchor))
+	for _, e := range l.epochs[1 : l.stored+1] {
+		anchors = append(anchors, l.h.ID(e.anchor))
 	}
-	return append(anchors, m.anchors[min(m.stored, len(m.anchors)):]...)
+	return append(anchors, l.anchors[min(l.stored, len(l.anchors)):]...)
 }

@@ -95,19 +95,19 @@ func (f homeHelpers) NotificationIcon(n allapi.Notification) template.HTML {
 }
 
 // markNotificationsRead marks as read the notifications that the page showed.
-func markNotificationsRead(v *kit.Request) (string, error) {
-	place, err := strconv.Atoi(v.Typed("place"))
+func markNotificationsRead(r *kit.Request) (string, error) {
+	place, err := strconv.Atoi(r.Typed("place"))
 	if err != nil {
-		return "", reason.New("request/number", "place", v.Typed("place"))
+		return "", reason.New("request/number", "place", r.Typed("place"))
 	}
-	_, err = api.Call(v.IdempotentContext(), v.Backend.Client, allapi.SeeRoute, allapi.SeeRequest{Place: place})
+	_, err = api.Call(r.IdempotentContext(), r.Backend.Client, allapi.SeeRoute, allapi.SeeRequest{Place: place})
 	return "", err
 }
 
 // setFollowing follows or mutes a subject.
-func setFollowing(v *kit.Request) (string, error) {
-	_, err := api.Call(v.IdempotentContext(), v.Backend.Client, allapi.HearRoute,
-		allapi.HearRequest{ID: v.Typed("id"), How: v.Typed("how")})
+func setFollowing(r *kit.Request) (string, error) {
+	_, err := api.Call(r.IdempotentContext(), r.Backend.Client, allapi.HearRoute,
+		allapi.HearRequest{ID: r.Typed("id"), How: r.Typed("how")})
 	return "", err
 }
 
@@ -121,41 +121,41 @@ const (
 
 // streamNotices streams desktop notifications. They give only the number of unread items, because a locked screen may
 // show them.
-func streamNotices(v *kit.Request) {
-	w, r := v.Writer, v.Request
-	if v.Backend == nil {
-		http.NotFound(w, r)
+func streamNotices(r *kit.Request) {
+	w, req := r.Writer, r.Request
+	if r.Backend == nil {
+		http.NotFound(w, req)
 		return
 	}
-	came, err := v.Backend.Node.Follow(r.Context())
+	came, err := r.Backend.Node.Follow(req.Context())
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
 	out := http.NewResponseController(w)
-	for told := countUnread(v.Backend, r.Context()); out.Flush() == nil; {
+	for told := countUnread(r.Backend, req.Context()); out.Flush() == nil; {
 		select {
-		case <-r.Context().Done():
+		case <-req.Context().Done():
 			return
 		case <-came:
 		case <-time.After(noticePoll):
 		}
-		now := countUnread(v.Backend, r.Context())
+		now := countUnread(r.Backend, req.Context())
 		more := now > told
 		told = now
 		if !more {
 			continue
 		}
-		says := v.Language.Say("1 unread notification")
+		says := r.Language.Say("1 unread notification")
 		if now > 1 {
-			says = v.Language.Say("{0} unread notifications", v.Translator.FormatNumber(now))
+			says = r.Language.Say("{0} unread notifications", r.Translator.FormatNumber(now))
 		}
 		if _, err := fmt.Fprintf(w, "event: notice\ndata: %s\n\n", says); err != nil || out.Flush() != nil {
 			return
 		}
 		select {
-		case <-r.Context().Done():
+		case <-req.Context().Done():
 			return
 		case <-time.After(minNoticeGap):
 		}

@@ -193,7 +193,7 @@ func TestDocumentsAreComparedOnceADay(t *testing.T) {
 		defer s.Close()
 		load := func(ref history.Ref) *record.Record { return records[ref] }
 		v, now, starts := &view.View{Coop: coop.New(load), Load: load}, time.Now(), 0
-		o, err := crosscheck.Open(crosscheck.Config{
+		c, err := crosscheck.Open(crosscheck.Config{
 			Program: func() (io.ReadWriteCloser, error) { starts++; return ana.Automerge() },
 			Read:    func(_ context.Context, query func(*view.View)) error { query(v); return nil },
 			Now:     func() time.Time { return now },
@@ -202,8 +202,8 @@ func TestDocumentsAreComparedOnceADay(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		defer o.Close()
-		o.Start()
+		defer c.Close()
+		c.Start()
 		for i, after := range steps {
 			synctest.Wait()
 			now = now.Add(after.sleep)

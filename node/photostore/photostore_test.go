@@ -14,43 +14,43 @@ import (
 
 func open(t *testing.T, dir string) *photostore.Store {
 	t.Helper()
-	a, err := photostore.Open(dir)
+	s, err := photostore.Open(dir)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return a
+	return s
 }
 
 // TestPhotosSurviveRestart checks that added and received photos survive a restart, are stored
 // once, and can be deleted.
 func TestPhotosSurviveRestart(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "photos")
-	a := open(t, dir)
+	s := open(t, dir)
 	own, came, both := []byte("own"), []byte("came"), bytes.Repeat([]byte("both"), 30_000)
-	if _, err := a.Add(own); err != nil {
+	if _, err := s.Add(own); err != nil {
 		t.Fatal(err)
 	}
 	for _, b := range [][]byte{came, own, both} {
-		if err := a.Keep(b); err != nil {
+		if err := s.Keep(b); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if _, err := a.Add(both); err != nil {
+	if _, err := s.Add(both); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 {
 		for _, b := range [][]byte{own, came, both} {
-			if id := blob.Name(b); !a.Has(id) || !bytes.Equal(a.Read(id), b) {
+			if id := blob.Name(b); !s.Has(id) || !bytes.Equal(s.Read(id), b) {
 				t.Errorf("%.4s is not there", b)
 			}
 		}
-		if others := a.Others(); len(others) != 1 || others[0].ID != blob.Name(came) || others[0].Len != 4 {
+		if others := s.Others(); len(others) != 1 || others[0].ID != blob.Name(came) || others[0].Len != 4 {
 			t.Errorf("of others are %+v", others)
 		}
-		a = open(t, dir)
+		s = open(t, dir)
 	}
-	a.Drop(blob.Name(came))
-	if a.Has(blob.Name(came)) || open(t, dir).Has(blob.Name(came)) || a.Read(record.ID{1}) != nil {
+	s.Drop(blob.Name(came))
+	if s.Has(blob.Name(came)) || open(t, dir).Has(blob.Name(came)) || s.Read(record.ID{1}) != nil {
 		t.Error("what was deleted is there")
 	}
 }
@@ -59,8 +59,8 @@ func TestPhotosSurviveRestart(t *testing.T) {
 // never returned.
 func TestDamagedPhotoIsNeverReturned(t *testing.T) {
 	dir := t.TempDir()
-	a := open(t, dir)
-	id, err := a.Add([]byte("a loaf"))
+	s := open(t, dir)
+	id, err := s.Add([]byte("a loaf"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,8 +71,8 @@ func TestDamagedPhotoIsNeverReturned(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, ".half-1"), []byte("half"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		a = open(t, dir)
-		if got := a.Read(id); got != nil || a.Has(id) {
+		s = open(t, dir)
+		if got := s.Read(id); got != nil || s.Has(id) {
 			t.Errorf("%.6q is shown for it", got)
 		}
 	}
@@ -80,7 +80,7 @@ func TestDamagedPhotoIsNeverReturned(t *testing.T) {
 	if slices.ContainsFunc(files, func(f os.DirEntry) bool { return f.Name() == ".half-1" }) {
 		t.Error("what a crash left stays")
 	}
-	if _, err := a.Add([]byte("a loaf")); err != nil || string(a.Read(id)) != "a loaf" {
+	if _, err := s.Add([]byte("a loaf")); err != nil || string(s.Read(id)) != "a loaf" {
 		t.Errorf("it cannot be added again: %v", err)
 	}
 }
@@ -88,23 +88,23 @@ func TestDamagedPhotoIsNeverReturned(t *testing.T) {
 // TestPhotoStaysReadableWhileAdded checks that a received photo stays readable while the user
 // adds the same one.
 func TestPhotoStaysReadableWhileAdded(t *testing.T) {
-	a := open(t, t.TempDir())
+	s := open(t, t.TempDir())
 	for n := range 200 {
 		b := []byte{byte(n)}
-		if err := a.Keep(b); err != nil {
+		if err := s.Keep(b); err != nil {
 			t.Fatal(err)
 		}
 		added := make(chan error)
 		go func() {
-			_, err := a.Add(b)
+			_, err := s.Add(b)
 			added <- err
 		}()
 		for range 5 {
-			if !bytes.Equal(a.Read(blob.Name(b)), b) {
+			if !bytes.Equal(s.Read(blob.Name(b)), b) {
 				t.Fatalf("photo %d is gone", n)
 			}
 		}
-		if err := <-added; err != nil || a.Read(blob.Name(b)) == nil {
+		if err := <-added; err != nil || s.Read(blob.Name(b)) == nil {
 			t.Fatalf("photo %d: %v", n, err)
 		}
 	}

@@ -87,50 +87,50 @@ func OpenWith(dir, passphrase string) (*DataDir, error) {
 	if err := secureDir(dir); err != nil {
 		return nil, err
 	}
-	h := &DataDir{dir: dir, lock: newLock(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDONLY)}
-	ok, err := h.lock.TryLock()
+	d := &DataDir{dir: dir, lock: newLock(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDONLY)}
+	ok, err := d.lock.TryLock()
 	if err != nil {
 		return nil, writeError(dir, err)
 	}
 	if !ok {
-		return nil, h.inUseError()
+		return nil, d.inUseError()
 	}
-	h.writePID()
-	h.removeTempSecrets()
-	if err := h.readSecrets(passphrase); err != nil {
-		h.Close()
+	d.writePID()
+	d.removeTempSecrets()
+	if err := d.readSecrets(passphrase); err != nil {
+		d.Close()
 		return nil, err
 	}
-	return h, nil
+	return d, nil
 }
 
 // Close releases the directory's lock. After [DataDir.RemoveOnClose] it deletes the
 // directory first.
-func (h *DataDir) Close() error {
+func (d *DataDir) Close() error {
 	var err error
-	if h.marker != nil {
-		err = errors.Join(h.marker.Sync(), h.marker.Close())
+	if d.marker != nil {
+		err = errors.Join(d.marker.Sync(), d.marker.Close())
 	}
-	h.witness.close()
-	if h.removed.Swap(false) {
-		err = errors.Join(err, h.remove(), files.Purge())
+	d.witness.close()
+	if d.removed.Swap(false) {
+		err = errors.Join(err, d.remove(), files.Purge())
 	}
-	return errors.Join(err, h.lock.Unlock())
+	return errors.Join(err, d.lock.Unlock())
 }
 
-func (h *DataDir) path(name string) string { return filepath.Join(h.dir, name) }
+func (d *DataDir) path(name string) string { return filepath.Join(d.dir, name) }
 
 // Dir returns the path of the data directory.
-func (h *DataDir) Dir() string { return h.dir }
+func (d *DataDir) Dir() string { return d.dir }
 
 // StoreDir returns the directory of the record store.
-func (h *DataDir) StoreDir() string { return StoreDir(h.dir) }
+func (d *DataDir) StoreDir() string { return StoreDir(d.dir) }
 
 // StoreDir returns the directory of the record store in the data directory dir.
 func StoreDir(dir string) string { return filepath.Join(dir, storeFolder) }
 
 // PhotosDir returns the directory of the photos.
-func (h *DataDir) PhotosDir() string { return h.path(photosFolder) }
+func (d *DataDir) PhotosDir() string { return d.path(photosFolder) }
 
 // CustomersDir returns the folder in which the data directory dir of a seller keeps customers' requests.
 func CustomersDir(dir string) string { return filepath.Join(dir, customersFolder) }
@@ -142,74 +142,74 @@ func MailboxDir(dir string) string { return filepath.Join(dir, mailboxFolder) }
 func RemindersDir(dir string) string { return filepath.Join(dir, remindFolder) }
 
 // AutomergeDir returns the directory of the documents that are shared with Automerge apps.
-func (h *DataDir) AutomergeDir() string { return h.path(automergeFolder) }
+func (d *DataDir) AutomergeDir() string { return d.path(automergeFolder) }
 
 // PastDir returns the directory of the imported histories of other co-ops.
-func (h *DataDir) PastDir() string { return h.path(pastFolder) }
+func (d *DataDir) PastDir() string { return d.path(pastFolder) }
 
 // Socket returns the path of the socket on which the node of the data directory
 // dir listens.
 func Socket(dir string) string { return filepath.Join(dir, socketFile) }
 
 // Empty reports whether the directory does not belong to a co-op yet.
-func (h *DataDir) Empty() bool {
-	h.mu.RLock()
-	defer h.mu.RUnlock()
-	return h.empty
+func (d *DataDir) Empty() bool {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	return d.empty
 }
 
 // Taken returns the [HasCoop] error, for callers that need an empty directory.
-func (h *DataDir) Taken() error { return reason.New(HasCoop, h.dir) }
+func (d *DataDir) Taken() error { return reason.New(HasCoop, d.dir) }
 
 // Create stores the first secrets of an empty directory. It returns [HasCoop] if
 // the directory is not empty. After any other error the directory is still
 // empty.
-func (h *DataDir) Create(s Secrets) error {
-	if !h.Empty() {
-		return h.Taken()
+func (d *DataDir) Create(s Secrets) error {
+	if !d.Empty() {
+		return d.Taken()
 	}
-	if err := checkKeepsSecrets(h.dir); err != nil {
+	if err := checkKeepsSecrets(d.dir); err != nil {
 		return err
 	}
-	if err := format.Record(h.dir); err != nil {
-		return writeError(h.path(files.FormatFile), err)
+	if err := format.Record(d.dir); err != nil {
+		return writeError(d.path(files.FormatFile), err)
 	}
-	if err := h.writeSecrets(s, h.currentWrapping()); err != nil {
+	if err := d.writeSecrets(s, d.currentWrapping()); err != nil {
 		return err
 	}
-	if err := h.Mark(0, record.ID{}); err != nil {
-		return errors.Join(err, h.Discard())
+	if err := d.Mark(0, record.ID{}); err != nil {
+		return errors.Join(err, d.Discard())
 	}
 	return nil
 }
 
 // Renew turns the directory into that of a new device: it applies change, which
 // must replace the device key, and resets the marker.
-func (h *DataDir) Renew(change func(*Secrets)) error {
-	if err := h.updateSecrets(change); err != nil {
+func (d *DataDir) Renew(change func(*Secrets)) error {
+	if err := d.updateSecrets(change); err != nil {
 		return err
 	}
-	h.witness.close()
-	h.witness = nil
-	if err := h.Unmark(); err != nil {
+	d.witness.close()
+	d.witness = nil
+	if err := d.Unmark(); err != nil {
 		return err
 	}
-	return h.Mark(0, record.ID{})
+	return d.Mark(0, record.ID{})
 }
 
 // Discard undoes [DataDir.Create] after founding or joining has failed. It is safe
 // only if nobody else has learned of the keys.
-func (h *DataDir) Discard() error {
-	if err := h.Unmark(); err != nil {
+func (d *DataDir) Discard() error {
+	if err := d.Unmark(); err != nil {
 		return err
 	}
-	if err := os.Remove(h.path(secretsFile)); err != nil {
-		return writeError(h.path(secretsFile), err)
+	if err := os.Remove(d.path(secretsFile)); err != nil {
+		return writeError(d.path(secretsFile), err)
 	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.secrets = Secrets{}
-	h.device = nil
-	h.empty = true
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.secrets = Secrets{}
+	d.device = nil
+	d.empty = true
 	return nil
 }

@@ -98,37 +98,37 @@ type Order struct {
 }
 
 // read runs a read-only function in the event loop.
-func (c Syncer) read(ctx context.Context, f func() error) (err error) {
-	asked := c.Ask(ctx, func() { err = f() })
+func (s Syncer) read(ctx context.Context, f func() error) (err error) {
+	asked := s.Ask(ctx, func() { err = f() })
 	return cmp.Or(asked, err)
 }
 
 // Write writes an encrypted sync file. It calls begin with the number of records before it writes
 // anything.
-func (c Syncer) Write(ctx context.Context, to io.Writer, o Order, begin func(records int)) error {
+func (s Syncer) Write(ctx context.Context, to io.Writer, o Order, begin func(records int)) error {
 	var e *replica.Export
 	var devices []record.Key
 	var held int
 	var load photoLoad
 	// A node that cannot write can still export.
-	_ = c.Do(ctx, func() error { call(c.Resume); call(c.Finish); return nil })
-	err := c.read(ctx, func() (err error) {
-		held = c.Replica.Coop().History().Len()
-		if devices, err = c.recipients(o.For); err != nil {
+	_ = s.Do(ctx, func() error { call(s.Resume); call(s.Finish); return nil })
+	err := s.read(ctx, func() (err error) {
+		held = s.Replica.Coop().History().Len()
+		if devices, err = s.recipients(o.For); err != nil {
 			return err
 		}
 		if o.Passphrase == "" {
-			devices = c.limitRecipients(devices)
+			devices = s.limitRecipients(devices)
 		}
 		switch {
 		case !o.Since.IsZero():
-			o.Readers = [][]record.ID{tipsBefore(c.Replica.Coop().History(), o.Since)}
+			o.Readers = [][]record.ID{tipsBefore(s.Replica.Coop().History(), o.Since)}
 		case o.For != record.ID{} && o.Readers == nil:
-			o.Readers = c.lastRecords(devices)
+			o.Readers = s.lastRecords(devices)
 		}
-		call(c.Exporting)
-		load = newPhotoLoad(c.Replica.Coop().History(), o)
-		e = c.Replica.Export(slices.Concat(o.Readers, o.Distant)...)
+		call(s.Exporting)
+		load = newPhotoLoad(s.Replica.Coop().History(), o)
+		e = s.Replica.Export(slices.Concat(o.Readers, o.Distant)...)
 		if o.brief {
 			e.Brief()
 		}
@@ -137,15 +137,15 @@ func (c Syncer) Write(ctx context.Context, to io.Writer, o Order, begin func(rec
 	if err != nil {
 		return err
 	}
-	if stored := c.Stored(); stored < held { // exporting an own record that is then lost here would fork the device
+	if stored := s.Stored(); stored < held { // exporting an own record that is then lost here would fork the device
 		return reason.New("node/stopped-writing", reason.New("store/lacks", stored, held))
 	}
 	begin(e.Left())
-	sealed, err := c.seal(to, o.Passphrase, devices)
+	sealed, err := s.seal(to, o.Passphrase, devices)
 	if err != nil {
 		return err
 	}
-	next, stop := iter.Pull2(c.messages(ctx, e, o, load))
+	next, stop := iter.Pull2(s.messages(ctx, e, o, load))
 	defer stop()
 	_, err = bundle.Write(sealed, func() (wire.Message, error) {
 		m, err, _ := next()
@@ -158,23 +158,23 @@ func (c Syncer) Write(ctx context.Context, to io.Writer, o Order, begin func(rec
 }
 
 // messages yields the messages of a sync file. Requests for photos follow the frontier, and photos precede the end.
-func (c Syncer) messages(
+func (s Syncer) messages(
 	ctx context.Context, e *replica.Export, o Order, load photoLoad,
 ) iter.Seq2[wire.Message, error] {
 	return func(yield func(wire.Message, error) bool) {
 		for {
 			var m wire.Message
-			err := c.read(ctx, func() (err error) {
+			err := s.read(ctx, func() (err error) {
 				m, err = e.Next()
 				return err
 			})
 			_, over := m.(wire.End)
-			if (over && o.Photos && !c.photosOf(ctx, load, yield)) || !yield(m, err) || over || err != nil {
+			if (over && o.Photos && !s.photosOf(ctx, load, yield)) || !yield(m, err) || over || err != nil {
 				return
 			}
 			switch m := m.(type) {
 			case wire.Pull:
-				if (o.Photos || o.AskForPhotos) && !c.askForPhotos(ctx, yield) {
+				if (o.Photos || o.AskForPhotos) && !s.askForPhotos(ctx, yield) {
 					return
 				}
 			case wire.Records:
@@ -186,36 +186,36 @@ func (c Syncer) messages(
 	}
 }
 
-func (c Syncer) seal(to io.Writer, passphrase string, devices []record.Key) (io.WriteCloser, error) {
+func (s Syncer) seal(to io.Writer, passphrase string, devices []record.Key) (io.WriteCloser, error) {
 	if passphrase != "" {
 		return bundle.SealWith(to, passphrase)
 	}
-	return bundle.Seal(to, append(devices, c.DataDir.Device().Public()))
+	return bundle.Seal(to, append(devices, s.DataDir.Device().Public()))
 }
 
 // joinKey returns the key to which a newcomer encrypts its join request. It is derived from the
 // network secret, so everyone who was ever in the co-op has it. It protects only what a newcomer
 // would send in any handshake.
-func (c Syncer) joinKey() *record.Private {
-	network := c.DataDir.Secrets().Network
+func (s Syncer) joinKey() *record.Private {
+	network := s.DataDir.Secrets().Network
 	return record.NewPrivate(record.DomainBundle.Hash(network[:]))
 }
 
 // recipients returns the other devices of the member of, or of everyone if of is zero. It leaves
 // out a device whose removal is still pending. A newcomer knows no devices, so its only recipient
 // is the join key.
-func (c Syncer) recipients(of record.ID) (all []record.Key, err error) {
-	if !c.Replica.Joined() {
-		return []record.Key{c.joinKey().Public()}, nil
+func (s Syncer) recipients(of record.ID) (all []record.Key, err error) {
+	if !s.Replica.Joined() {
+		return []record.Key{s.joinKey().Public()}, nil
 	}
-	co, own := c.Replica.Coop(), c.DataDir.Device().Public()
+	co, own := s.Replica.Coop(), s.DataDir.Device().Public()
 	for key, d := range co.People().Devices.All() {
 		if key != own && (of == record.ID{} || d.Member == of) && co.People().Stands(key) && co.Stands(key) {
 			all = append(all, key)
 		}
 	}
-	if c.Recovering != nil {
-		for key, owner := range c.Recovering() {
+	if s.Recovering != nil {
+		for key, owner := range s.Recovering() {
 			if of == (record.ID{}) || owner == of {
 				all = append(all, key)
 			}
@@ -230,7 +230,7 @@ func (c Syncer) recipients(of record.ID) (all []record.Key, err error) {
 // limitRecipients cuts devices to the number that a file allows besides this device. Members come
 // before guests, everyone's first device before anyone's second, and earlier admissions before
 // later ones. So nobody can crowd others out by adding devices or guests.
-func (c Syncer) limitRecipients(devices []record.Key) []record.Key {
+func (s Syncer) limitRecipients(devices []record.Key) []record.Key {
 	const most = bundle.ReadersMost - 1
 	if len(devices) <= most {
 		return devices
@@ -241,7 +241,7 @@ func (c Syncer) limitRecipients(devices []record.Key) []record.Key {
 	}
 	places, turns := map[record.Key]place{}, map[record.ID]int{}
 	for _, key := range devices {
-		m, _ := c.Replica.Coop().People().Author(key)
+		m, _ := s.Replica.Coop().People().Author(key)
 		turns[m.ID]++
 		p := place{turn: turns[m.ID], since: m.Since}
 		if m.Status == member.StatusAssociate {
@@ -258,8 +258,8 @@ func (c Syncer) limitRecipients(devices []record.Key) []record.Key {
 
 // lastRecords returns each device's latest record. The device is known to hold that record and its
 // ancestors.
-func (c Syncer) lastRecords(devices []record.Key) (held [][]record.ID) {
-	h := c.Replica.Coop().History()
+func (s Syncer) lastRecords(devices []record.Key) (held [][]record.ID) {
+	h := s.Replica.Coop().History()
 	for _, device := range devices {
 		ids := []record.ID{}
 		for _, tip := range h.TipsOf(device) {

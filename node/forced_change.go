@@ -16,16 +16,16 @@ import (
 // member passed on, and adds the user's signature if w asks for that. When that
 // brings enough signatures, it writes the record, unless w collects spare ones.
 func (n *Node) ForceChange(
-	ctx context.Context, w tellers.ForcedChangeStep,
+	ctx context.Context, cmd tellers.ForcedChangeStep,
 ) (out tellers.ForcedChangeProgress, err error) {
-	sign, again := w.Signs()
+	sign, again := cmd.Signs()
 	err = n.do(ctx, func() error {
 		a, err := n.author()
 		if err != nil {
 			return err
 		}
-		a.Words = cmp.Or(typedPhrase(w), a.Words)
-		r, err := w.Terms(a)
+		a.Words = cmp.Or(typedPhrase(cmd), a.Words)
+		r, err := cmd.Terms(a)
 		if err == nil {
 			err = tellers.CheckForcedChange(a, r)
 		}
@@ -38,7 +38,7 @@ func (n *Node) ForceChange(
 		if out = tellers.ProgressOfForcedChange(a, r); !sign || len(out.Signed) < out.Needs {
 			return nil
 		}
-		if s, ok := w.(tellers.SignForcedChange); ok && s.Collect && len(out.Missing) > 0 {
+		if s, ok := cmd.(tellers.SignForcedChange); ok && s.Collect && len(out.Missing) > 0 {
 			return nil
 		}
 		ids, err := n.execute(command.Upkeep(func(*command.Author) ([]command.Unsigned, error) {
@@ -53,12 +53,12 @@ func (n *Node) ForceChange(
 }
 
 // typedPhrase returns the recovery phrase that came with w, if any.
-func typedPhrase(w tellers.ForcedChangeStep) string {
-	switch w := w.(type) {
+func typedPhrase(cmd tellers.ForcedChangeStep) string {
+	switch cmd := cmd.(type) {
 	case tellers.ReplaceTellers:
-		return w.Words
+		return cmd.Words
 	case tellers.SignForcedChange:
-		return w.Words
+		return cmd.Words
 	}
 	return ""
 }
