@@ -11,7 +11,7 @@ import (
 // A checkpointer saves two facts in the data directory, where they survive the
 // loss of the store. The first is that this node has joined: it remains a
 // member's node even if the entries named in its invitation are later
-// superseded. The second is the anchors of the epochs that the minutes have
+// superseded. The second is the anchors of the epochs that the log has
 // reached, which keep a later replay from deciding those epochs differently.
 type checkpointer struct {
 	dataDir *keys.DataDir

@@ -13,7 +13,7 @@ import (
 	"coop/node/view"
 )
 
-// Do executes the command w as this node's user, and returns the IDs of the
+// Do executes cmd as this node's user, and returns the IDs of the
 // resulting records once they are durable. A rejected command signs nothing. An
 // error gives the reason for the rejection, or reports a failure of the disk or
 // of a record that one of looks tried to read.
@@ -74,8 +74,8 @@ func (n *Node) doOnce(
 	return ids, err
 }
 
-// Try returns the error with which [Node.Do] would reject w, or nil. It signs
-// none of the records of w, but waits for the tellers as Do does.
+// Try returns the error with which [Node.Do] would reject cmd, or nil. It signs
+// none of the records of cmd, but waits for the tellers as Do does.
 func (n *Node) Try(ctx context.Context, cmd command.Command) error {
 	asked := n.cfg.Now().Add(-justHeard)
 	check := func() error {
@@ -90,7 +90,7 @@ func (n *Node) Try(ctx context.Context, cmd command.Command) error {
 	return n.do(ctx, check)
 }
 
-// execute signs the records of w and adds them to the replica.
+// execute signs the records of cmd and adds them to the replica.
 func (n *Node) execute(cmd command.Command) ([]record.ID, error) {
 	return n.executeAt(cmd, time.Time{})
 }
@@ -115,7 +115,7 @@ func (n *Node) executeAt(cmd command.Command, asked time.Time) (ids []record.ID,
 	return ids, nil
 }
 
-// authorize returns the statements of w if the rules allow all of them.
+// authorize returns the unsigned records of cmd if the rules allow all of them.
 func (n *Node) authorize(cmd command.Command, asked time.Time) (records []command.Unsigned, err error) {
 	a, err := n.author()
 	if err != nil {

@@ -41,6 +41,5 @@
 // Slow work runs on other goroutines, in [photos.Photos], [crosscheck.Checker] and
 // [backup.Maker].
 //
-// Comments use two terms of the protocol. The minutes are the co-op's committed
-// log, and a teller is a device that validates entries of that log.
+// A teller is a device that validates entries of the co-op's committed log.
 package node

@@ -13,8 +13,8 @@ import (
 )
 
 // ForceChange starts a forced change of the tellers, or continues one that another
-// member passed on, and adds the user's signature if w asks for that. When that
-// brings enough signatures, it writes the record, unless w collects spare ones.
+// member passed on, and adds the user's signature if cmd asks for that. When that
+// brings enough signatures, it writes the record, unless cmd collects spare ones.
 func (n *Node) ForceChange(
 	ctx context.Context, cmd tellers.ForcedChangeStep,
 ) (out tellers.ForcedChangeProgress, err error) {
@@ -52,7 +52,7 @@ func (n *Node) ForceChange(
 	return out, err
 }
 
-// typedPhrase returns the recovery phrase that came with w, if any.
+// typedPhrase returns the recovery phrase that came with cmd, if any.
 func typedPhrase(cmd tellers.ForcedChangeStep) string {
 	switch cmd := cmd.(type) {
 	case tellers.ReplaceTellers:
@@ -64,7 +64,7 @@ func typedPhrase(cmd tellers.ForcedChangeStep) string {
 }
 
 // signForcedChange adds the user's signature to r. It refuses to sign a second,
-// different change for the same branch of the minutes unless again is set: if
+// different change for the same branch of the log unless again is set: if
 // both took effect, each would undo the other's entries.
 func signForcedChange(
 	dataDir *keys.DataDir, a *command.Author, r member.ForcedChange, again bool,

@@ -36,7 +36,7 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 	})
 }
 
-// invite creates a code, and signs the statement that issue returns for it.
+// invite creates a code, and signs the record that issue returns for it.
 func (n *Node) invite(
 	ctx context.Context, uses int, lasts time.Duration,
 	issue func(*command.Author, member.Invite) ([]command.Unsigned, error),

@@ -168,7 +168,7 @@ func (n *Node) handle(in input) {
 	n.commits.pending = append(n.commits.pending, in)
 }
 
-// writeCaches calls write, a method of the cacher, once all records are stored.
+// writeCaches calls write, a method of [snapshot.Saver], once all records are stored.
 // It does nothing if the node cannot write.
 func (n *Node) writeCaches(write func()) {
 	n.flush()

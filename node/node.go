@@ -36,11 +36,11 @@ import (
 	"coop/sync/replica"
 )
 
-// Config holds the dependencies and limits of a [Node]. Home, Store, Now and Log
+// Config holds the dependencies and limits of a [Node]. DataDir, Store, Now and Log
 // are required.
 type Config struct {
 	DataDir *keys.DataDir    // the open data directory
-	Store   *store.Store     // the open store of Home
+	Store   *store.Store     // the open store of DataDir
 	Now     func() time.Time // reads the clock
 	Seed    [32]byte         // seeds the generator of nonces and random delays
 	Log     *slog.Logger

@@ -109,7 +109,7 @@ func (r *refusals) snapshot() *refusals { return &refusals{list: r.list} }
 // has reports whether the request c was refused.
 func (r *refusals) has(c member.JoinRequest) bool { return slices.Contains(r.list, refusalOf(c)) }
 
-// add records that cards are refused. If that cannot be stored, the list is unchanged.
+// add records that the requests are refused. If that cannot be stored, the list is unchanged.
 func (r *refusals) add(requests []member.JoinRequest) error {
 	list := slices.Clone(r.list)
 	for _, c := range requests {

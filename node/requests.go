@@ -17,7 +17,7 @@ import (
 // announces it. A request from another device of the user goes to
 // [Node.addDevice] instead.
 func (n *Node) handleRequest(e replica.Event) {
-	// A device card also parses as a device request, so it is tried first.
+	// A device grant also parses as a device request, so it is tried first.
 	if grant, err := member.ParseDeviceGrant(e.JoinRequest); err == nil && e.Session == 0 {
 		n.addRecovering(grant)
 		return

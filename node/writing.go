@@ -139,7 +139,7 @@ func mayEditText(v *view.View, doc record.ID) error {
 	return v.Me.MayWrite(document.KindEditText)
 }
 
-// Sign does not ask the latch, which let the typing pass when it was pushed.
+// Sign does not check the key lock, which let the typing pass when it was pushed.
 func (h *writingHost) Sign(kind live.Kind, e document.Edit) (last record.ID, err error) {
 	if why := h.n.cannotWrite(); why != nil {
 		return last, why

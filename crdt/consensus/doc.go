@@ -1,5 +1,4 @@
-// Package consensus derives a co-op's committed log, called the minutes, from its
-// record graph.
+// Package consensus derives a co-op's committed log from its record graph.
 //
 // The log is a pure function of the graph. There are no consensus messages and
 // no clocks. A few elected devices, the tellers, act as validators, and their
@@ -19,8 +18,8 @@
 //
 // # Epochs
 //
-// Below, the past of a record means the record and its ancestors, and prev is the
-// previous record of the same device.
+// Below, the history of a record means its causal history: the record and its
+// ancestors. Its prev is the previous record of the same device.
 //
 // An epoch has a list C of m distinct tellers and a record as its anchor. The
 // anchor of epoch 0 is the founding record. For m tellers:
@@ -35,11 +34,11 @@
 // # Blocks and rounds
 //
 // A block is a teller's record, other than the anchor, with the anchor in its
-// past. After epoch 0, its past must also prove that the anchor was committed:
+// history. After epoch 0, its history must also prove that the anchor was committed:
 // under the previous epoch's rules, it must contain the support of q tellers for
 // a leader block that is the anchor or reaches it through predecessors.
 //
-// For a block b, let ρ(w) be the highest round of teller w's blocks in the past
+// For a block b, let ρ(w) be the highest round of teller w's blocks in the history
 // of b, excluding b, or 0 if there is none. Let ρ* be the q-th highest ρ(w). Then
 //
 //	round(b) = ρ* + 1
@@ -52,9 +51,9 @@
 //   - The leader of wave k is teller C[k mod m]. Its leader blocks are its blocks
 //     whose round is in the wave and whose prev's round is before it. There is at
 //     most one, unless the teller equivocates.
-//   - A block approves a leader block L if its past contains L and no other
+//   - A block approves a leader block L if its history contains L and no other
 //     leader block of that wave.
-//   - A block ratifies L if its past contains L and, where f > 0, approvals of L
+//   - A block ratifies L if its history contains L and, where f > 0, approvals of L
 //     by at least q tellers.
 //   - A block supports L if it ratifies L and its prev's round is below the last
 //     round of L's wave.
@@ -65,7 +64,7 @@
 // The predecessor of a leader block L is the leader block that L ratifies in the
 // latest earlier wave that has one. The final leader block of the latest wave and
 // its chain of predecessors are committed, earliest first. Each commits a
-// [Batch]: the records in its past that are not in an earlier batch, except the
+// [Batch]: the records in its history that are not in an earlier batch, except the
 // founding record, sorted by depth and ID.
 //
 // If a batch changes the list of tellers, its leader block becomes the anchor of
@@ -83,12 +82,12 @@
 // batch. The log up to a stored anchor is that anchor's chain of predecessors
 // permanently, whatever else becomes final.
 //
-// # Re-seating
+// # Forced changes
 //
-// A re-seating is a forced change of tellers; package coop decides which one is
+// Members can force a change of tellers; package coop decides which change is
 // valid. [ForcedChange] branches off another log at a committed leader L, or at its
-// start, with an epoch whose anchor is the re-seating R. A block of that epoch
-// needs only R in its past. Its batches continue from L, so the records that the
+// start, with an epoch whose anchor is the forced change R. A block of that epoch
+// needs only R in its history. Its batches continue from L, so the records that the
 // other log committed after L are ordered again.
 //
 // # When tellers write

@@ -55,9 +55,9 @@ type branch struct {
 // epoch tracks the blocks of one list of tellers.
 type epoch struct {
 	h          *history.History
-	before     *epoch // the previous epoch; nil for epoch 0 and after a re-seating
+	before     *epoch // the previous epoch; nil for epoch 0 and after a forced change
 	anchor     history.Ref
-	from       history.Ref // the last leader before the epoch: the anchor, except after a re-seating
+	from       history.Ref // the last leader before the epoch: the anchor, except after a forced change
 	tellers    []record.Key
 	f, q       int
 	waveRounds int

@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-// ForcedChange returns the branch of the log that the re-seating by starts. It continues
+// ForcedChange returns the branch of the log that the forced change by starts. It continues
 // from after, a leader of below that [Log.Place] must find, and has all
 // records added that below has. The anchors are those stored earlier for its later
 // epochs. It panics unless there are 1 to [MaxTellers] distinct tellers.
@@ -36,7 +36,7 @@ func (l *Log) Again() *Log {
 	return again
 }
 
-// Begun reports whether a log started by a re-seating has ever had a batch of its
+// Begun reports whether a log started by a forced change has ever had a batch of its
 // own.
 func (l *Log) Begun() bool {
 	return l.stored > 0 || len(l.anchors) > 0 || len(l.epochs[0].handed) > 0
@@ -128,7 +128,7 @@ func (l *Log) Place(ref history.Ref) (epoch int, ok bool) {
 }
 
 // upTo returns the epochs up to that of the leader after, and the number of
-// batches with which a re-seating at that leader starts.
+// batches with which a forced change at that leader starts.
 func (l *Log) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	in, ok := l.Place(after)
 	if !ok {
@@ -153,7 +153,7 @@ func (l *Log) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	return epochs, batches
 }
 
-// Hold pins the leader from which a re-seating continues, in the epoch that
+// Hold pins the leader from which a forced change continues, in the epoch that
 // [Log.Place] returned. Only leaders that go back to it may then decide that
 // epoch, so the old tellers cannot undo it by equivocating. [history.None] removes
 // the pin. Hold reports whether the pin changed, in which case batches may be

@@ -37,7 +37,7 @@ type Log struct {
 	h       *history.History
 	added   history.Ref         // number of records added
 	sat     map[record.Key]bool // current and former tellers
-	base    []Epoch             // the epochs before the re-seating that started this log, or nil
+	base    []Epoch             // the epochs before the forced change that started this log, or nil
 	epochs  []*epoch
 	stored  int         // index of the last epoch with a stored anchor; its batches may still be reverted
 	anchors []record.ID // previously stored anchors of epochs[1:]
@@ -236,7 +236,7 @@ func (l *Log) forget(n int) {
 }
 
 // Last returns the leader of the last delivered batch. If there is none, it
-// returns the founding record or the re-seating's branch point.
+// returns the founding record or the forced change's branch point.
 func (l *Log) Last() history.Ref {
 	e := l.top()
 	if n := len(e.handed); n > 0 {
@@ -249,7 +249,7 @@ func (l *Log) Last() history.Ref {
 // The founding record always is.
 func (l *Log) Committed(ref history.Ref) bool { return l.h.InPast(ref, l.Last()) }
 
-// Batches returns the number of delivered batches. A re-seating counts as one.
+// Batches returns the number of delivered batches. A forced change counts as one.
 func (l *Log) Batches() int { return l.batches }
 
 // Counted returns the number of tellers' records added since [New] or [Open]. The
@@ -274,7 +274,7 @@ func (e *epoch) describe() Epoch {
 	return Epoch{Anchor: e.h.ID(e.anchor), Tellers: slices.Clone(e.tellers)}
 }
 
-// Anchors returns the stored anchors of epoch 1 and later, including a re-seating
+// Anchors returns the stored anchors of epoch 1 and later, including a forced change
 // once its epoch has a batch. A node must keep them permanently, separate from its
 // caches, and pass them to [New] when it rebuilds the log. An invitation names
 // them by their hash.

@@ -16,7 +16,7 @@ import (
 // Records are identified by their Ref.
 type snapshot struct {
 	_       struct{} `cbor:",toarray"`
-	Base    []Epoch  // the epochs before a re-seating, if any
+	Base    []Epoch  // the epochs before a forced change, if any
 	Epochs  []keptEpoch
 	Anchors []record.ID // the stored anchors of Epochs[1:]
 	Hold    history.Ref

@@ -77,10 +77,10 @@ func (c *Coop) WhyNot(device record.Key) error {
 type Claim struct {
 	Device      record.Key
 	founding    bool
-	joinRequest *history.Introduction // set if the record is a device's first and carries its own card
+	joinRequest *history.Introduction // set if the record is a device's first and carries its own device grant
 }
 
-// ClaimOf returns a record's claim, verifying the signatures on its device card if
+// ClaimOf returns a record's claim, verifying the signatures on its device grant if
 // it has one.
 func ClaimOf(r *record.Record) Claim {
 	claim := Claim{Device: r.Device, founding: r.Founding()}
@@ -104,7 +104,7 @@ func (cl Claim) JoinRequest() bool { return cl.joinRequest != nil }
 
 // Takes reports whether a record may be accepted from a peer in its own right,
 // rather than as an ancestor of another. That holds for the founding record, for a
-// record of an authorized device, and for the card of a member's new device.
+// record of an authorized device, and for the grant of a member's new device.
 //
 // Takes may ignore records added since the last call of [Coop.Changed]. The caller
 // must retry a refused record after calling that.
@@ -122,19 +122,19 @@ func (c *Coop) Takes(cl Claim) bool {
 	return cl.joinRequest != nil && c.mayAdd(cl.Device, cl.joinRequest.Member, cl.joinRequest.SignedBy)
 }
 
-// MayAdd reports whether a device card signed by this root key would be accepted.
+// MayAdd reports whether a device grant signed by this root key would be accepted.
 // The record that adds the device need not exist yet.
 func (c *Coop) MayAdd(root, device record.Key) bool {
 	c.settle()
 	return c.mayAdd(device, member.MemberID(c.h.Coop(), root), root)
 }
 
-// mayAdd reports whether to accept a device card signed by root. The device must
+// mayAdd reports whether to accept a device grant signed by root. The device must
 // not have forked or been removed by the committed log. The person must be
 // introduced, not removed by that log, use this root key, and have room for a
 // device.
 //
-// More than [member.MaxDevices] cards from one root are a flood. Further ones are
+// More than [member.MaxDevices] device grants from one root are a flood. Further ones are
 // accepted only as ancestors of an authorized device's record; see Uncovered.
 func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool {
 	if c.forked(device) || c.committed.removed(device) {
@@ -158,7 +158,7 @@ func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool
 
 // Uncovered returns the tips that other nodes may never accept unless the device
 // own acknowledges (covers) them. They belong to devices that are unauthorized or
-// exceed the card limit, and have not been acknowledged by own or by a device that
+// exceed the grant limit, and have not been acknowledged by own or by a device that
 // [Coop.StandsByLog]. A forked device must be covered by a different person;
 // see [Toll].
 func (c *Coop) Uncovered(own record.Key) []history.Ref {
@@ -188,13 +188,13 @@ func (c *Coop) uncovered(own record.Key, but record.ID, needs func(record.Key) b
 }
 
 // exceedsJoinRequestLimit reports whether a device added itself, is not committed yet,
-// and has a root key that reached the card limit on this node.
+// and has a root key that reached the grant limit on this node.
 func (c *Coop) exceedsJoinRequestLimit(device record.Key) bool {
 	root, own := c.joinRequestOf[device]
 	return own && c.joinRequests[root] >= member.MaxDevices && !c.committed.People.Devices.Has(device)
 }
 
-// noteJoinRequest counts self-added devices by the root key that signed their card.
+// noteJoinRequest counts self-added devices by the root key that signed their device grant.
 func (c *Coop) noteJoinRequest(r *record.Record) {
 	claim := ClaimOf(r)
 	if _, known := c.joinRequestOf[r.Device]; known || claim.joinRequest == nil {

@@ -6,14 +6,14 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// ackBody is the optional body of a [KindAck]. Only the choice of a re-seating depends on it.
+// ackBody is the optional body of a [KindAck]. Only the choice of a forced change depends on it.
 type ackBody struct {
 	Rules int64 `field:"1"` // the latest version of the rules that the author's program implements
 	Phone bool  `field:"2"` // whether the author is a phone
 
 	// A checkpoint names its node's log. Programs without [member.LastingReplacements] cannot decode such a body, so
 	// it is written only under that feature, and never serves to announce a phone.
-	Follows record.ID `field:"3,since=5"` // the re-seating that started the current branch, or zero
+	Follows record.ID `field:"3,since=5"` // the forced change that started the current branch, or zero
 	Leader  record.ID `field:"4,since=5"` // the last leader
 }
 

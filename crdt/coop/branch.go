@@ -11,7 +11,7 @@ import (
 
 // branch is one branch of the committed log, with the state that its acts produce.
 // The first of Coop.branches follows from the tellers' records alone. Each later
-// one branches off the previous one at a re-seating, which is a forced change of
+// one branches off the previous one at a forced change of
 // tellers (docs/protocol/log.md 9.8). The last is the current one.
 type branch struct {
 	log       *consensus.Log
@@ -19,16 +19,16 @@ type branch struct {
 	opening   *Acts // the state at the start of the open epoch, for rollback
 	records   int   // number of committed records; accurate only for the current branch
 
-	by     *forcedChange // the re-seating that started this branch, or nil for the first
+	by     *forcedChange // the forced change that started this branch, or nil for the first
 	below  *branch
 	took   []record.ID // acts that were committed on the branch below after the branch point
 	tookTo history.Ref // the last leader that took covers
 
 	asOf      map[history.Ref]*Acts         // cached states after earlier leaders
 	voters    table.Table[history.Ref, int] // the number of voters after each leader that changed it
-	judged    history.Ref                   // the last leader when this branch's re-seatings were last checked
-	judgedBy  int                           // minutes.Counted at that check
-	judgedAll int                           // number of re-seatings and checkpoints at that check
+	judged    history.Ref                   // the last leader when this branch's forced changes were last checked
+	judgedBy  int                           // log.Counted at that check
+	judgedAll int                           // number of forced changes and checkpoints at that check
 	supported *forcedChange                 // the one that a headcount chose at that check, or nil
 	turnover  turnover
 
@@ -72,7 +72,7 @@ func (l *branch) votersAt(leader history.Ref) int {
 	return 0
 }
 
-// id returns the ID of the re-seating that started the branch, or zero for the
+// id returns the ID of the forced change that started the branch, or zero for the
 // first.
 func (l *branch) id() (id record.ID) {
 	if l.by != nil {
@@ -82,7 +82,7 @@ func (l *branch) id() (id record.ID) {
 }
 
 // settleBranches updates every branch of the log, starting with the first. When a
-// branch advances, a different re-seating may win on it, which replaces all later
+// branch advances, a different forced change may win on it, which replaces all later
 // branches. It reports whether the log advanced, and whether it changed other than
 // by growing.
 func (c *Coop) settleBranches() (moved, rewritten bool) {
@@ -200,7 +200,7 @@ func (c *Coop) restartBranch(l *branch) *branch {
 }
 
 // indexAnchors sorts the anchors from [consensus.Log.Anchors] by branch, and
-// notes which leaders the re-seatings among them pin.
+// notes which leaders the forced changes among them pin.
 func (c *Coop) indexAnchors(anchors []record.ID) {
 	clear(c.anchors)
 	var by record.ID
@@ -224,7 +224,7 @@ func (c *Coop) restoreHold(l *consensus.Log, by record.ID) {
 }
 
 // Place returns the number of the committed batch that contains a record. Batches
-// count from 1, and a re-seating counts as one. It returns 0 for an uncommitted
+// count from 1, and a forced change counts as one. It returns 0 for an uncommitted
 // record and for the founding record.
 func (c *Coop) Place(ref history.Ref) int {
 	l := c.branch
@@ -243,7 +243,7 @@ func (c *Coop) Precedes(a, b history.Ref) bool {
 	return c.h.Before(a, b)
 }
 
-// effectiveBatch returns the batch in which a record takes effect. A re-seating
+// effectiveBatch returns the batch in which a record takes effect. A forced change
 // forms its own batch directly after its branch point, whichever batch contains
 // its record.
 func (c *Coop) effectiveBatch(ref history.Ref) int {

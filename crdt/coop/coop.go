@@ -31,13 +31,13 @@ type Coop struct {
 	edited   map[record.ID]bool // documents edited since their rows in contents were computed
 	erasures int                // number of final erasures at the last settleErased
 
-	// Branches of the committed log. There is only one until a re-seating.
+	// Branches of the committed log. There is only one until a forced change.
 	branches        []*branch
 	*branch                                       // the current branch, which is the last of branches
-	forcedChanges   map[record.ID][]*forcedChange // re-seatings by the one that they replace, sorted by ID
-	forcedChangesBy map[record.Key][]history.Ref  // re-seatings by author device
+	forcedChanges   map[record.ID][]*forcedChange // forced changes by the one that they replace, sorted by ID
+	forcedChangesBy map[record.Key][]history.Ref  // forced changes by author device
 	stored          []record.ID                   // the anchors passed to Restore
-	anchors         map[record.ID][]record.ID     // the stored anchors, by the re-seating that starts their branch
+	anchors         map[record.ID][]record.ID     // the stored anchors, by the forced change that starts their branch
 	holds           map[record.ID]record.ID       // the leader pinned on each branch; see restoreHold
 
 	checkpointsAdded int             // number of added records that may be checkpoints
@@ -61,7 +61,7 @@ type Coop struct {
 	corrected        correctedTimes        // see CorrectTimes
 	held, heldBefore map[heldKey]time.Time // results of HeldSince in the latest two calls of Due
 
-	joinRequestOf map[record.Key]record.Key // for each self-added device, the root key that signed its card
+	joinRequestOf map[record.Key]record.Key // for each self-added device, the root key that signed its device grant
 	joinRequests  map[record.Key]int        // number of self-added devices per root key
 
 	staleLog, staleLayer bool // whether the committed and the provisional state lag behind h
@@ -213,7 +213,7 @@ func (c *Coop) applyRecord(ref history.Ref) {
 // record.
 //
 // A store that is being refilled may lack the record of a stored anchor. Only that
-// record shows that the anchor is a re-seating. Until it arrives, the log takes it
+// record shows that the anchor is a forced change. Until it arrives, the log takes it
 // for an ordinary change of tellers and waits for it.
 func (c *Coop) reapplyActs() {
 	c.erasures = -1 // makes settleErased process all erasures again

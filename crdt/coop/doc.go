@@ -19,8 +19,7 @@
 //     also name the log that its node follows; see [Coop.CheckpointDue].
 //
 // The tellers are the one to ten elected devices that act as validators. The
-// minutes are the committed log that follows from their records (package
-// [minutes]). "Minuted" means committed, and "the fold" is this state machine.
+// committed log follows from their records (package [consensus]).
 //
 // # Invariants
 //

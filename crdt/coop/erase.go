@@ -78,7 +78,7 @@ func (s *step) erasable(doc record.ID, from origin) (made history.Vertex, err er
 
 // finalActs returns the states whose erasures are final. For the current branch of
 // the log, that is the committed state. For each earlier branch, it is what was
-// committed for a node that had not seen the re-seating. Such a node has dropped
+// committed for a node that had not seen the forced change. Such a node has dropped
 // the bodies, whatever becomes of the acts in the new order.
 func (c *Coop) finalActs() (all []*Acts) {
 	for _, l := range c.branches[1:] {

@@ -179,7 +179,7 @@ func (c *Coop) explainRejected(n int, err error) error {
 }
 
 // isConfirmed reports whether a record is in the committed log, or is a
-// re-seating, which takes effect without being committed first.
+// forced change, which takes effect without being committed first.
 func (c *Coop) isConfirmed(ref history.Ref) bool {
 	return c.log.Committed(ref) || c.h.At(ref).Kind == member.KindForcedChange
 }

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// forcedChange is an admitted re-seating and the result of checking it.
+// forcedChange is an admitted forced change and the result of checking it.
 type forcedChange struct {
 	member.ForcedChange
 	ref      history.Ref
@@ -33,19 +33,19 @@ type ForcedChange struct {
 	Record   record.ID
 	Device   record.Key // the device that wrote the record
 	After    record.ID  // the last leader that stays committed
-	Replaces record.ID  // the re-seating that it replaces, or zero
+	Replaces record.ID  // the forced change that it replaces, or zero
 	Tellers  []record.Key
 	Signers  []record.ID   // members whose signatures count, sorted
 	Reason   reason.Reason // why it has no effect, or zero if the log continues from it
 	Took     []record.ID   // committed acts that it reverted, which are ordered again
 }
 
-// MaxForcedChanges is the number of re-seatings that count on one device's chain. Each
+// MaxForcedChanges is the number of forced changes that count on one device's chain. Each
 // is rechecked whenever a teller writes, and a co-op needs one every few years at
 // most. It is a protocol constant.
 const MaxForcedChanges = 4
 
-// readForcedChange decodes a re-seating, or returns why it can never count. The result
+// readForcedChange decodes a forced change, or returns why it can never count. The result
 // depends only on the record and its ancestors.
 func (c *Coop) readForcedChange(ref history.Ref) (member.ForcedChange, error) {
 	if err := c.mayForceChange(c.h.At(ref).Prev); err != nil {
@@ -56,7 +56,7 @@ func (c *Coop) readForcedChange(ref history.Ref) (member.ForcedChange, error) {
 }
 
 // mayForceChange returns an error if the chain ending at prev already has [MaxForcedChanges]
-// re-seatings.
+// forced changes.
 func (c *Coop) mayForceChange(prev history.Ref) error {
 	if prev == history.None {
 		return nil
@@ -73,7 +73,7 @@ func (c *Coop) mayForceChange(prev history.Ref) error {
 	return nil
 }
 
-// noteForcedChange indexes a record if it is a well-formed re-seating.
+// noteForcedChange indexes a record if it is a well-formed forced change.
 func (c *Coop) noteForcedChange(ref history.Ref) {
 	n := c.h.At(ref)
 	if n.Kind != member.KindForcedChange {
@@ -90,7 +90,7 @@ func (c *Coop) noteForcedChange(ref history.Ref) {
 	c.forcedChanges[r.Replaces] = slices.Insert(rs, at, r)
 }
 
-// chooseForcedChange returns the re-seating that continues a branch, or nil. They are rechecked whenever the branch
+// chooseForcedChange returns the forced change that continues a branch, or nil. They are rechecked whenever the branch
 // advances, or another one or a checkpoint arrives.
 func (c *Coop) chooseForcedChange(l *branch) *forcedChange {
 	rs := c.forcedChanges[l.id()]
@@ -124,7 +124,7 @@ func (c *Coop) chooseForcedChange(l *branch) *forcedChange {
 	return c.chooseByID(valid())
 }
 
-// checkForcedChange returns why a re-seating is invalid on a branch, or nil.
+// checkForcedChange returns why a forced change is invalid on a branch, or nil.
 func (c *Coop) checkForcedChange(k *headcount, r *forcedChange) error {
 	l := k.on
 	if after, ok := c.h.Find(r.After); !ok || !c.h.InPast(after, r.ref) {
@@ -136,7 +136,7 @@ func (c *Coop) checkForcedChange(k *headcount, r *forcedChange) error {
 	return c.checkForcedChangeTerms(k, r)
 }
 
-// checkForcedChangeTerms checks a re-seating's signatures and tellers, but not its
+// checkForcedChangeTerms checks a forced change's signatures and tellers, but not its
 // ancestors, so it also works for one that is not written yet.
 func (c *Coop) checkForcedChangeTerms(k *headcount, r *forcedChange) error {
 	l := k.on
@@ -171,7 +171,7 @@ func (c *Coop) validSigners(r *forcedChange, accepts func(member.Consent) bool) 
 	return signers
 }
 
-// verifyConsent verifies one member's signature on a re-seating and caches the
+// verifyConsent verifies one member's signature on a forced change and caches the
 // verdict.
 func (c *Coop) verifyConsent(r *forcedChange, s member.Consent) bool {
 	good, ok := r.good[s.Member]
@@ -182,7 +182,7 @@ func (c *Coop) verifyConsent(r *forcedChange, s member.Consent) bool {
 	return good
 }
 
-// startBranch returns the branch that a re-seating starts.
+// startBranch returns the branch that a forced change starts.
 func (c *Coop) startBranch(below *branch, r *forcedChange) *branch {
 	l := consensus.ForcedChange(below.log, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
 	c.restoreHold(l, r.id)
@@ -193,7 +193,7 @@ func (c *Coop) startBranch(below *branch, r *forcedChange) *branch {
 	return b
 }
 
-// forcedActs returns the state at a re-seating's branch point, with its tellers
+// forcedActs returns the state at a forced change's branch point, with its tellers
 // in place.
 func (c *Coop) forcedActs(below *branch, r *forcedChange) *Acts {
 	s := c.stateAt(below, c.find(r.After)).clone().step(c.h, r.id)
@@ -205,7 +205,7 @@ func (c *Coop) forcedActs(below *branch, r *forcedChange) *Acts {
 	return s.Acts
 }
 
-// findForcedChange returns the re-seating with this ID, or nil.
+// findForcedChange returns the forced change with this ID, or nil.
 func (c *Coop) findForcedChange(id record.ID) *forcedChange {
 	for _, rs := range c.forcedChanges {
 		for _, r := range rs {
@@ -218,7 +218,7 @@ func (c *Coop) findForcedChange(id record.ID) *forcedChange {
 }
 
 // lastCommittedBelow returns the last leader that a node could have seen committed on the branch below l, without
-// knowing of the re-seating.
+// knowing of the forced change.
 func (c *Coop) lastCommittedBelow(l *branch) history.Ref {
 	if l.by.lasting {
 		return l.below.log.CommittedWithout(c.find(l.by.After), l.by.ref)
@@ -227,7 +227,7 @@ func (c *Coop) lastCommittedBelow(l *branch) history.Ref {
 }
 
 // noteReverted updates l.took with the acts that a node could have seen committed
-// on the branch below without knowing of the re-seating. What the old tellers
+// on the branch below without knowing of the forced change. What the old tellers
 // commit after seeing it was never final for anyone. The cost is proportional to
 // the new batches.
 func (c *Coop) noteReverted(l *branch) {
@@ -246,7 +246,7 @@ func (c *Coop) noteReverted(l *branch) {
 	l.tookTo = last
 }
 
-// describeForcedChanges describes all well-formed re-seatings, sorted by ID. A frozen co-op
+// describeForcedChanges describes all well-formed forced changes, sorted by ID. A frozen co-op
 // cannot tell that one is invalid, so it lists only those that count.
 func (c *Coop) describeForcedChanges() (all []ForcedChange) {
 	for _, rs := range c.forcedChanges {
@@ -285,7 +285,7 @@ func (c *Coop) describeForcedChange(r *forcedChange) ForcedChange {
 	return out
 }
 
-// tryForcedChange returns why a re-seating would be invalid if the device wrote it now,
+// tryForcedChange returns why a forced change would be invalid if the device wrote it now,
 // or nil.
 func (c *Coop) tryForcedChange(device record.Key, body []byte) error {
 	for _, tip := range c.h.TipsOf(device) {

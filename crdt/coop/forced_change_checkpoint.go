@@ -16,7 +16,7 @@ const foundingRef history.Ref = 0
 func mayBeCheckpoint(n history.Vertex) bool { return n.Kind == KindAck && n.BodyLen > len(record.ID{}) }
 
 // supports reports whether ack is a checkpoint whose log follows a branch at least up to a leader. The branch is named
-// by its re-seating, or zero for the first. The result depends only on ack and its ancestors.
+// by its forced change, or zero for the first. The result depends only on ack and its ancestors.
 func (c *Coop) supports(ack history.Ref, branch record.ID, leader history.Ref) bool {
 	var b ackBody
 	if !mayBeCheckpoint(c.h.At(ack)) ||

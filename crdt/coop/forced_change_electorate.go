@@ -11,7 +11,7 @@ import (
 )
 
 // An electorate has the voters of one state by member ID, with the keys that count for them. Unlike the state, it is
-// small enough to cache for every batch at which a re-seating is checked.
+// small enough to cache for every batch at which a forced change is checked.
 type electorate []voter
 
 type voter struct {
@@ -83,7 +83,7 @@ type electorateChange struct {
 	Leaves  []history.Ref // the records by which people left
 }
 
-// turnover tracks a branch's voters, in order to judge re-seatings under [member.LastingReplacements].
+// turnover tracks a branch's voters, in order to judge forced changes under [member.LastingReplacements].
 type turnover struct {
 	// changes is keyed by leader. Its first row is empty, and marks where that feature begins on the branch.
 	changes table.Table[history.Ref, electorateChange]

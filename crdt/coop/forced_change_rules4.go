@@ -9,14 +9,14 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// This file judges re-seatings under the rules before [member.LastingReplacements] (docs/protocol/log.md 9.10).
+// This file judges forced changes under the rules before [member.LastingReplacements] (docs/protocol/log.md 9.10).
 
-// checkSignaturesAtEnd checks a re-seating's signatures and tellers.
+// checkSignaturesAtEnd checks a forced change's signatures and tellers.
 //
 // Enough members must have signed both at the branch point and at the end of the
 // branch. The second condition stops those who once made up the whole co-op from
 // taking it over. The end is the last point committed without knowledge of the
-// re-seating. Otherwise the old tellers could void it by carrying on until the
+// forced change. Otherwise the old tellers could void it by carrying on until the
 // co-op has grown.
 //
 // Loading old states is expensive, so it happens only after enough signatures have
@@ -61,7 +61,7 @@ func (c *Coop) checkSignaturesAtEnd(l *branch, r *forcedChange, after, end histo
 	return then.CheckTellers(r.Tellers)
 }
 
-// chooseByID returns the valid re-seating with the smallest ID, ignoring late copies of an adopted one, or nil.
+// chooseByID returns the valid forced change with the smallest ID, ignoring late copies of an adopted one, or nil.
 func (c *Coop) chooseByID(counting []*forcedChange) (chosen *forcedChange) {
 	for i, r := range slices.Backward(counting) {
 		r.copied = slices.ContainsFunc(counting[i+1:], func(o *forcedChange) bool { return o.began && o.same(r) })
@@ -76,7 +76,7 @@ func (r *forcedChange) same(o *forcedChange) bool {
 	return r.After == o.After && slices.Equal(r.Tellers, o.Tellers)
 }
 
-// isAdopted reports whether a quorum of r's tellers saw r before any re-seating in
+// isAdopted reports whether a quorum of r's tellers saw r before any forced change in
 // smaller with the same terms. Anyone can republish its signatures until the
 // record gets a smaller ID, and that must not revert what those tellers committed.
 func (c *Coop) isAdopted(r *forcedChange, smaller []*forcedChange) bool {

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/table"
 )
 
-// A headcount judges the re-seatings of one branch under [member.LastingReplacements] (docs/protocol/log.md 9.9).
+// A headcount judges the forced changes of one branch under [member.LastingReplacements] (docs/protocol/log.md 9.9).
 //
 // Records cannot prove when they were written. So the old tellers' word that the voters have changed counts only if
 // the voters themselves went on under it, and rivals are ranked by how many went on under each.
@@ -24,7 +24,7 @@ type headcount struct {
 type findings struct {
 	electorates table.Table[history.Ref, electorate] // by leader
 
-	// The first checkpoint by which each chain supports a leader or a re-seating.
+	// The first checkpoint by which each chain supports a leader or a forced change.
 	ofLeader, ofForcedChange table.Table[history.Ref, []history.Ref]
 	records                  history.Ref // the number of records that those two cover
 }

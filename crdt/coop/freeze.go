@@ -24,7 +24,7 @@ type undoPoint struct {
 
 // A stop is the place at which a panic has stopped a branch.
 type stop struct {
-	leader history.Ref // the leader of the batch that was not applied, or the branch's re-seating
+	leader history.Ref // the leader of the batch that was not applied, or the branch's forced change
 	why    *reason.Reason
 }
 
@@ -99,7 +99,7 @@ func (c *Coop) judgeForcedChange(k *headcount, r *forcedChange) (why error) {
 	return why
 }
 
-// forcedBranch returns the branch with the log m that a re-seating starts. If the re-seating
+// forcedBranch returns the branch with the log l that a forced change starts. If the forced change
 // panics, the branch stops at its branch point.
 func (c *Coop) forcedBranch(l *consensus.Log, below *branch, r *forcedChange) (b *branch) {
 	if c.panics(func() { b = newBranch(l, c.forcedActs(below, r)); b.committed.Ledger.CheckZero() }) {
@@ -123,7 +123,7 @@ func (c *Coop) settleFrozen() (changed bool) {
 }
 
 // freezes returns the panic on a branch that freezes the co-op, or nil. An abandoned branch may
-// stop without harm at a leader that descends from all its re-seatings, because no verdict on
+// stop without harm at a leader that descends from all its forced changes, because no verdict on
 // them depends on that leader or a later one.
 func (c *Coop) freezes(l *branch) *reason.Reason {
 	matters := l == c.branch

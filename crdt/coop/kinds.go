@@ -21,7 +21,7 @@ type place uint8
 
 const (
 	inOrder      place = iota // an act, applied in log order; the default for unknown kinds
-	unorderedAct              // an act outside the log order: a re-seating, which resumes a stalled log
+	unorderedAct              // an act outside the log order: a forced change, which resumes a stalled log
 	content                   // a document edit, merged in any order
 	nowhere                   // an acknowledgement, which has no effect of its own
 )
@@ -100,7 +100,7 @@ func kindIn(name string, rules int64) (k kind) {
 // that therefore do not count as activity of their author.
 func IsAutomatic(kind string) bool { return kinds[kind].automatic }
 
-// isAct reports whether records of a kind are acts, including re-seatings and
+// isAct reports whether records of a kind are acts, including forced changes and
 // unknown kinds.
 func isAct(kind string) bool { return kinds[kind].place <= unorderedAct }
 
@@ -108,7 +108,7 @@ func isAct(kind string) bool { return kinds[kind].place <= unorderedAct }
 func isContent(kind string) bool { return kinds[kind].place == content }
 
 // Introduces returns the keys that a record introduces, after verifying the
-// signatures on its cards. It implements [history.Rules.Introduces].
+// signatures on its join requests and device grants. It implements [history.Rules.Introduces].
 func Introduces(r *record.Record) []history.Introduction {
 	if of := kinds[r.Kind].introduces; of != nil {
 		return of(r)

@@ -16,7 +16,7 @@ import (
 // therefore yields the newer one's values.
 func (s *State) Page() document.Page { return s.Committed.page(s.Last, s.Order) }
 
-// page builds [State.Page] for a log of minuted records whose last leader is last.
+// page builds [State.Page] for a log with the given number of committed records and last leader.
 func (a *Acts) page(last record.ID, committed int) document.Page {
 	coop := a.People.Coop
 	begin := []document.Op{document.Put("@schema", "ledger"), document.Put("coop", coop.String())}

@@ -51,7 +51,8 @@ func (c *Coop) Party(cl Claim) Party {
 	if c.h.Len() == 0 {
 		return Party{}
 	}
-	byRequest := cl.joinRequest != nil && !c.introduced(cl.Device) // a known device is accepted whoever signed its card
+	// a known device is accepted whoever signed its device grant
+	byRequest := cl.joinRequest != nil && !c.introduced(cl.Device)
 	for _, a := range []*Acts{c.committed, c.layer, cmp.Or(c.lenient, c.layer)} {
 		d, ok := a.People.Devices.Get(cl.Device)
 		if byRequest {
@@ -106,7 +107,7 @@ const MaxBranches = 4
 const (
 	branchWeight       = 64 << 10 // some queries visit every branch
 	personWeight       = 16 << 10 // some queries visit every person
-	forcedChangeWeight = 1 << 20  // every re-seating is rechecked whenever a teller writes
+	forcedChangeWeight = 1 << 20  // every forced change is rechecked whenever a teller writes
 )
 
 // Toll is the extra cost of accepting a record from a peer.

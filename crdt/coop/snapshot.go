@@ -31,7 +31,7 @@ type snapshotHead struct {
 	Sorted  string      // the collation of the catalog
 	Records uint64      // number of records covered
 	Some    []record.ID // a sample of their IDs; see sample
-	Courses []record.ID // the re-seating that started each branch of the log, or zero for the first
+	Courses []record.ID // the forced change that started each branch of the log, or zero for the first
 }
 
 // isCurrent reports whether this program would write a snapshot with the same format and meaning.
@@ -72,7 +72,7 @@ func (c *Coop) SaveFold(w io.Writer) {
 }
 
 // saveBranch writes a branch's states, including the older ones against which its
-// re-seatings are checked. Without those, every start would replay the whole
+// forced changes are checked. Without those, every start would replay the whole
 // branch.
 func (c *Coop) saveBranch(w io.Writer, l *branch) {
 	var earlier []history.Ref
@@ -289,7 +289,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	return int(head.Records), nil
 }
 
-// readBranches reads the branches of the log that the given re-seatings started.
+// readBranches reads the branches of the log that the given forced changes started.
 func (c *Coop) readBranches(by []record.ID, b []byte, owner any) (branches []*branch, rest []byte, err error) {
 	orders := make([]*consensus.Log, len(by))
 	for i := range orders {

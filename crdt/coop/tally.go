@@ -65,7 +65,7 @@ func (c *Coop) addTally(all tallies, of troubleKey, more tally) {
 func (c *Coop) latestFirst(a, b record.ID) int { return c.compare(c.find(b), c.find(a)) }
 
 // person returns who is responsible for a record: the owner of its device or, if
-// adding the device failed, the owner of the root key that signed its card.
+// adding the device failed, the owner of the root key that signed its device grant.
 func (c *Coop) person(a *Acts, id record.ID) record.ID {
 	n := c.h.At(c.find(id))
 	if d, ok := a.People.Devices.Get(n.Device); ok {

@@ -46,7 +46,7 @@ func (s *step) yearAct() year.Env {
 	if ref, ok := s.h.Find(s.at); ok {
 		n := s.h.At(ref)
 		e.Time = cmp.Or(e.Time, n.Time)
-		if n.Kind != member.KindForcedChange { // a re-seating is no act of its device
+		if n.Kind != member.KindForcedChange { // a forced change is no act of its device
 			e.Device = n.Device
 		}
 	} else if e.Time == 0 { // a trial, whose payments must not seem to change a past year

@@ -64,8 +64,8 @@ type keptClaim struct {
 	claim
 }
 
-// Save writes a cache of the history for [Open], recording hollow as the records
-// that are now header-only. The format is specific to this machine. The caller
+// Save writes a cache of the history for [Open], in which headerOnly lists the
+// records that now lack a body. The format is specific to this machine. The caller
 // must check w for errors.
 func (h *History) Save(w io.Writer, headerOnly []Ref) {
 	vertices, spans := h.keepClocks()

@@ -15,7 +15,7 @@
 // docs/protocol/records.md 6:
 //
 //	A1  sizes are within limits; the body is present and matches its hash, except
-//	    that erasable kinds may be header-only (hollow)
+//	    that erasable kinds may be header-only
 //	A2  the encoding is strict and the seal is 0; a later version is reported as
 //	    too new rather than refused
 //	A3  the record belongs to this co-op, or founds it
@@ -24,7 +24,7 @@
 //	A6  prev and parents are admitted
 //	A7  prev is by the same device with seq − 1, and the depth is correct
 //	A8  a device's first record descends from the device's introduction, or is a
-//	    device card signed by a root key that its ancestors introduce
+//	    device grant signed by a root key that its ancestors introduce
 //
 // Package record checks the sizes of A1, A2 and A5, which need only the record.
 //

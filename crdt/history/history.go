@@ -37,7 +37,7 @@ type Introduction struct {
 // Rules supplies the knowledge of record kinds that admission needs.
 type Rules struct {
 	// Introduces returns a record's introductions, after verifying the signatures
-	// on its cards. It must depend only on the record.
+	// on its join requests and device grants. It must depend only on the record.
 	Introduces func(*record.Record) []Introduction
 	// Content reports whether records of a kind may be header-only.
 	Content func(kind string) bool

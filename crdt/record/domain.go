@@ -13,8 +13,8 @@ const (
 	DomainMember       Domain = "coop/1 member\x00"      // hash: a member's ID
 	DomainActor        Domain = "coop/1 actor\x00"       // hash: the Automerge actor of an edit
 	DomainFounder      Domain = "coop/1 founder\x00"     // a founder's signature of the founding terms
-	DomainJoinRequest  Domain = "coop/1 card\x00"        // signatures of a join card
-	DomainDevice       Domain = "coop/1 device\x00"      // signatures of a device card
+	DomainJoinRequest  Domain = "coop/1 card\x00"        // signatures of a join request
+	DomainDevice       Domain = "coop/1 device\x00"      // signatures of a device grant
 	DomainCertificate  Domain = "coop/1 certificate\x00" // signature of a [Certificate]
 	DomainTransport    Domain = "coop/1 transport\x00"   // a device's signature of its node's transport key
 	DomainAddrs        Domain = "coop/1 addrs\x00"       // a transport key's signature of its node's addresses
@@ -29,10 +29,10 @@ const (
 	DomainSpare        Domain = "coop/1 spare\x00"       // a root's signature that commits to its successor
 	DomainForcedChange Domain = "coop/1 reseat\x00"      // a member's signature of a forced change of tellers
 	DomainInvite       Domain = "coop/1 invite\x00"      // hash: the checksum of an invite code
-	DomainWords        Domain = "coop/1 words\x00"       // stretched hash: a card's verification code
+	DomainWords        Domain = "coop/1 words\x00"       // stretched hash: a join request's verification code
 	DomainBlob         Domain = "coop/1 blob\x00"        // hash: a blob's content address
 	DomainBackup       Domain = "coop/1 backup\x00"      // a device's signature of a backup
-	DomainBundle       Domain = "coop/1 bundle\x00"      // hash: the key that decrypts a join card in a file
+	DomainBundle       Domain = "coop/1 bundle\x00"      // hash: the key that decrypts a join request in a file
 
 	// Rules version 2 added these. All are for hashes.
 	DomainSplit   Domain = "coop/1 split\x00"   // breaks ties in a proportional split

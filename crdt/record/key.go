@@ -97,7 +97,7 @@ func (k Key) point() *voi.ExpandedPublicKey {
 var points = newCache[Key, *voi.ExpandedPublicKey](1 << 10) // 1.5 KB each
 
 // goodKeys and goodSigs cache successes of [Key.Check] and [Key.Verify]. Every rule that reads a
-// card checks its keys and signatures, and does so again whenever records are reapplied. Failures
+// join request checks its keys and signatures, and does so again whenever records are reapplied. Failures
 // are not cached. The caches must stay separate, because an attacker can choose a key that equals a
 // signature's hash.
 var (

@@ -84,7 +84,7 @@ type Record struct {
 	ID         ID
 	Raw        []byte // the encoded header, as signed
 	Sig        Sig
-	Body       []byte // nil if Hollow
+	Body       []byte // nil if HeaderOnly
 	HeaderOnly bool   // the record is header-only: its body is absent
 
 	verified bool

@@ -3,7 +3,7 @@
 // docs/reference/input.md lists those forms.
 //
 // Values that depend on a co-op's state have their one reader beside that state: command.ReadAmount,
-// orders.ReadQuantity, view.FindMember and view.FindAccount. desk.Desk.Today says which day it is.
+// orders.ReadQuantity, view.FindMember and view.FindAccount. view.View.Today says which day it is.
 //
 // All functions ignore surrounding space, and none reads the clock.
 package parse

@@ -71,7 +71,7 @@ type Header struct {
 	Anchors      []record.ID // see keys.Kept
 	ForcedChange []byte      // see keys.Kept
 	Peers        []keys.Met  // where other devices were last seen
-	Addresses    [][]byte    // see keys.Home.Addresses
+	Addresses    [][]byte    // see keys.DataDir.Addresses
 }
 
 // A part is the unit that follows each length prefix.

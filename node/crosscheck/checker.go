@@ -1,9 +1,9 @@
-// Package crosscheck cross-checks the node's documents against Automerge, and
+// Package crosscheck checks the node's documents against Automerge, and
 // exports them in its format. docs/protocol/documents.md 10.4 requires both to produce the same
 // content.
 //
 // Automerge aborts the process on unexpected input, so it runs in a child
-// process with low priority and limited time and memory. The node uses an
+// process with low priority and limited time and memory. The node uses a
 // [Checker], and the child runs [Main].
 package crosscheck
 

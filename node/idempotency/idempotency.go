@@ -1,4 +1,4 @@
-// Package idempotency makes commands idempotent. A command that is repeated with the
+// Package idempotency makes commands safe to retry. A command that is repeated with the
 // same idempotency key is not executed again and returns the same records, even
 // if the node was killed in between.
 //
@@ -26,7 +26,7 @@ import (
 const maxRemembered = 4096
 
 // With returns a context that carries the idempotency key token. The argument
-// wish is a hash of the command, so that reusing a key for a different command
+// cmd is a hash of the command, so that reusing a key for a different command
 // is an error.
 func With(ctx context.Context, token, cmd [32]byte) context.Context {
 	return context.WithValue(ctx, key{}, &request{token: token, cmd: cmd})

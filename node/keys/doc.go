@@ -15,7 +15,7 @@
 //	photos/    the photos of listings; see package photostore
 //	past/      imported histories; see package archive
 //	node.sock  the node's local API, while it runs
-//	restoring  present while a backup is being restored; see Home.Refill
+//	restoring  present while a backup is being restored; see DataDir.Refill
 //
 // The files outside store/ are enough to refill a lost store from other members'
 // nodes. The secrets, marker, peers, addresses and window files have checksums.

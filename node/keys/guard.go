@@ -22,7 +22,7 @@ import (
 const (
 	GuardNone       = "none"
 	GuardKeyring    = "keyring"    // the system keyring, which unlocks when the user logs in
-	GuardPassphrase = "passphrase" // a passphrase; see also Latch
+	GuardPassphrase = "passphrase" // a passphrase; see also Lock
 )
 
 // Reason codes for protected secrets that cannot be decrypted.

@@ -14,7 +14,7 @@ const LockAfter = 15 * time.Minute
 
 // A Lock keeps someone at an unattended computer from signing as the user, if
 // the secrets have a passphrase. The keys stay in memory, because the node still
-// has to sign automatic records, so a Latch does not stop a program that can
+// has to sign automatic records, so a Lock does not stop a program that can
 // read the process's memory. It is safe for concurrent use.
 type Lock struct {
 	dataDir *DataDir
@@ -26,7 +26,7 @@ type Lock struct {
 	used time.Time // time of the last use, or zero if locked; guarded by mu
 }
 
-// NewLock returns an unlocked latch for a directory that was just opened.
+// NewLock returns an open Lock for a directory that was just opened.
 func NewLock(dataDir *DataDir, now func() time.Time) *Lock {
 	// Use the wall clock, because the monotonic clock stops while a laptop
 	// sleeps.
@@ -38,7 +38,7 @@ func NewLock(dataDir *DataDir, now func() time.Time) *Lock {
 func (l *Lock) Guard() string { return cmp.Or(l.dataDir.currentWrapping().Guard, GuardNone) }
 
 // Locked reports whether the passphrase is required. Setting the clock back does
-// not unlock the latch.
+// not unlock l.
 func (l *Lock) Locked() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -53,7 +53,7 @@ func (l *Lock) locked() bool {
 }
 
 // Pass must be called before acting in the user's name. It returns [Locked] if
-// the latch is locked, and otherwise restarts the idle timer.
+// l is locked, and otherwise restarts the idle timer.
 func (l *Lock) Pass() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -70,7 +70,7 @@ func (l *Lock) set(used time.Time) {
 	l.used = used
 }
 
-// Lock locks the latch immediately. It fails if there is no passphrase.
+// Lock locks l immediately. It fails if there is no passphrase.
 func (l *Lock) Lock() error {
 	if l.Guard() != GuardPassphrase {
 		return reason.New("keys/no-passphrase")
@@ -79,8 +79,8 @@ func (l *Lock) Lock() error {
 	return nil
 }
 
-// Unlock checks passphrase, which takes about a second, and unlocks the latch. A
-// wrong one yields [OtherPassphrase] even if the latch is not locked.
+// Unlock checks passphrase, which takes about a second, and unlocks l. A
+// wrong one yields [OtherPassphrase] even if l is not locked.
 func (l *Lock) Unlock(passphrase string) error {
 	l.guessing.Lock()
 	defer l.guessing.Unlock()
@@ -94,7 +94,7 @@ func (l *Lock) Unlock(passphrase string) error {
 }
 
 // Protect re-encrypts the secrets under a new guard. If they have a passphrase,
-// before must be that passphrase, even while the latch is unlocked.
+// before must be that passphrase, even while l is unlocked.
 func (l *Lock) Protect(guard, passphrase, before string) error {
 	if err := l.Unlock(before); err != nil {
 		return err
@@ -112,7 +112,7 @@ func (l *Lock) Protect(guard, passphrase, before string) error {
 }
 
 // Words returns the recovery phrase, which must be shown only to the user. It
-// fails while the latch is locked.
+// fails while l is locked.
 func (l *Lock) Words() (Phrase, error) {
 	words := l.dataDir.Secrets().Words
 	if words == "" {

@@ -52,7 +52,7 @@ func (Secrets) String() string { return "(secrets)" }
 type Kept struct {
 	Joined       bool        `json:"joined"`  // whether the node has joined its co-op
 	Back         bool        `json:"back"`    // whether the user is a former member who is asking to return
-	Anchors      []record.ID `json:"anchors"` // the last known anchors of the minutes (the committed log)
+	Anchors      []record.ID `json:"anchors"` // the last known anchors of the committed log
 	Copied       bool        `json:"copied"`  // whether another copy of this directory has signed a record
 	ForcedChange []byte      `json:"reseat"`  // the encoded forced change of tellers last signed here, or nil
 	// Fork holds two encoded records that prove that this device equivocated, or

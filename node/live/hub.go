@@ -148,7 +148,7 @@ func (h *Hub) Poll(ctx context.Context, id string) (u Update, err error) {
 	return u, err
 }
 
-// Wait returns when a writer's next update has news. It keeps the writer open meanwhile.
+// Wait returns when a writer's next update has changes. It keeps the writer open meanwhile.
 func (h *Hub) Wait(ctx context.Context, id string) error {
 	for {
 		var wake chan struct{}

@@ -24,7 +24,7 @@ const (
 // Attachments manages the files of attachment documents. It is safe for concurrent use.
 //
 // A node keeps its user's own files for good, and a [Names.keepsBooks] node also all booked ones. It caches the newest
-// of the rest. The blobs have their own album, so that bytes that were never validated are never served as a photo.
+// of the rest. The blobs have their own store, so that bytes that were never validated are never served as a photo.
 type Attachments struct {
 	store      *photostore.Store
 	cacheBytes int64

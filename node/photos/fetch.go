@@ -143,7 +143,7 @@ func (p *Photos) evict(all map[record.ID]rendition) (room bool) {
 	})
 }
 
-// evict is [Photos.evict] for the cached blobs of any album, which may take up to most bytes.
+// evict is [Photos.evict] for the cached blobs of any store, which may take up to most bytes.
 func evict(
 	from *photostore.Store, cached []photostore.Photo, most int64, priorityOf func(record.ID) priority,
 ) (room bool) {

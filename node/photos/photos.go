@@ -6,7 +6,7 @@
 //
 // Decoding images and writing files is slow, so this work runs on its own
 // goroutine, which [Photos.Start] connects to the node's event loop. Package
-// album stores the bytes, and package picture converts and validates them.
+// photostore stores the bytes, and package picture converts and validates them.
 package photos
 
 import (

@@ -4,11 +4,11 @@
 //	photos/own/ID  added on this device; deleted only when its listing is erased
 //	photos/ID      received from peers; can be fetched again
 //
-// The blobs of attached files are in a second album, photos/attachments.
+// The blobs of attached files are in a second [Store], photos/attachments.
 //
 // The name serves as the checksum: a file that does not match it is damaged, is
-// never returned, and is fetched again. Photos are not in the store, because its
-// database would sync each one and copy it in every compaction.
+// never returned, and is fetched again. Photos are not in the node's database,
+// which would sync each one and copy it in every compaction.
 package photostore
 
 import (
@@ -54,7 +54,7 @@ func Open(dir string) (*Store, error) {
 	return s, errors.Join(s.index(false), s.index(true))
 }
 
-// OpenAttachments opens the album for attached files that belongs to the photos in dir.
+// OpenAttachments opens the store for attached files that belongs to the photos in dir.
 func OpenAttachments(dir string) (*Store, error) { return Open(filepath.Join(dir, "attachments")) }
 
 func (s *Store) index(own bool) error {

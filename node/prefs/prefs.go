@@ -51,7 +51,7 @@ type Prefs struct {
 	readMarks []view.ReadMark
 }
 
-// Read loads the preferences from s. The function news is called when pages
+// Read loads the preferences from s. It calls changed when pages
 // should refresh.
 func Read(s *store.Store, do Loop, changed func()) (*Prefs, error) {
 	p := &Prefs{store: s, do: do, changed: changed}

@@ -37,7 +37,7 @@ const (
 )
 
 // A Detector withholds the device key from the replica while the data directory may
-// have been copied or rolled back. See [Detector.Blocked]. Set Home, Coop, Log,
+// have been copied or rolled back. See [Detector.Blocked]. Set DataDir, Coop, Log,
 // Sign and Say before the first call, and use it from one goroutine.
 type Detector struct {
 	DataDir *keys.DataDir

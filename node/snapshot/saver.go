@@ -131,7 +131,7 @@ func (s *Saver) cacheInSteps(stored []record.ID) {
 		if had, err := s.restore(coop.Stored{Records: min(done+maxInHeap(done), all)}); err != nil || had < done {
 			return
 		}
-		s.Coop.Changed() // brings the minutes up to date
+		s.Coop.Changed() // brings the log up to date
 		reached := s.Coop.Log().Anchors()
 		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || s.Coop.BodiesChanged() {
 			return

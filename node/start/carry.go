@@ -27,9 +27,9 @@ func (o *Old) openProposalTexts(read func(proposal.Proposal) (string, error)) ma
 	return texts
 }
 
-// CarryInto stores the predecessor's history in home, along with the histories
+// CarryInto stores the predecessor's history in dataDir, along with the histories
 // that the old data folder had imported, and a [successor.Plan] for everything that
-// the founding record does not hold. The home must have its keys for the
+// the founding record does not hold. dataDir must have its keys for the
 // successor. The title begins the titles of the proposals that restore earlier
 // decisions. Listings with photos are left to the caller.
 func (o *Old) CarryInto(dataDir *keys.DataDir, title string, now time.Time) error {

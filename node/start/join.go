@@ -28,7 +28,7 @@ type JoinAs struct {
 }
 
 // Join prepares an empty data folder to join by invitation. It writes the keys and
-// the signed join request (card). It returns the recovery phrase if it created one.
+// the signed join request. It returns the recovery phrase if it created one.
 func Join(dataDir *keys.DataDir, in JoinAs, now time.Time) (words string, err error) {
 	if in.As == "" {
 		return "", reason.New("join/no-name")

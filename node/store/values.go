@@ -12,7 +12,7 @@ import (
 type Raw struct {
 	Header     []byte // the signed bytes
 	Sig        record.Sig
-	Body       []byte // nil if Hollow
+	Body       []byte // nil if HeaderOnly
 	HeaderOnly bool   // whether the record is header-only
 }
 

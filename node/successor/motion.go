@@ -176,7 +176,7 @@ func (p *Plan) motionTask(kind string, m motion, nth int) task {
 	return t
 }
 
-// open returns the statement that opens the motion with a new voting period.
+// open returns the record that opens the motion with a new voting period.
 func (m motion) open(a *command.Author) ([]command.Unsigned, error) {
 	if a.ClockBlocked {
 		return nil, a.Clock

@@ -27,7 +27,7 @@ const maxPasses = 6
 type task struct {
 	kind, name string
 	// isDone reports whether the given state already has the task's result. It is
-	// nil for a document, whose statements are empty once it exists.
+	// nil for a document, whose records are empty once it exists.
 	isDone func(*command.Author, *coop.Acts) bool
 	// records returns the next records to sign, or the reason to wait.
 	records func(*command.Author) ([]command.Unsigned, error)

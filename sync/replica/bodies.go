@@ -10,7 +10,7 @@ import (
 	"coop/sync/wire"
 )
 
-// A header-only (hollow) record is accepted like any other, because the operation that erased it
+// A header-only record is accepted like any other, because the operation that erased it
 // arrives after it. But a peer's word is no proof that such an operation exists. So whenever a
 // peer's set of header-only records differs from this node's, the node asks it for all missing
 // bodies, in a series of requests called a round.

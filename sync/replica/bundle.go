@@ -24,7 +24,7 @@ type Export struct {
 // has all records. Ids that this node does not know are ignored, because their ancestors are
 // unknown too.
 //
-// A newcomer cannot yet tell whether its records are the co-op's, so it exports only its card.
+// A newcomer cannot yet tell whether its records are the co-op's, so it exports only its join request.
 func (r *Replica) Export(readers ...[]record.ID) *Export {
 	h := r.coop.History()
 	own := wire.Pull{Digest: h.Digest(), Tips: r.ids(r.deepestFirst(r.Frontier()), wire.MaxTips)}
@@ -275,9 +275,9 @@ func (i *Import) handleJoinRequest(now time.Time, shown []byte) error {
 	return err
 }
 
-// deviceOf returns the device that a card claims to be for, or zero if the card is malformed.
+// deviceOf returns the device that a join request claims to be for, or zero if the request is malformed.
 func deviceOf(shown []byte) record.Key {
-	if request, err := member.ParseDeviceRequest(shown); err == nil { // or a device card
+	if request, err := member.ParseDeviceRequest(shown); err == nil { // or a device grant
 		return request.Device
 	}
 	request, _ := member.ParseJoinRequest(shown)

@@ -18,14 +18,14 @@
 // # Sessions
 //
 // There is one session with each peer at a time, on one stream (docs/protocol/sync.md 17). It starts with a
-// handshake, which exported names call the door:
+// handshake, whose reason codes begin with "door/":
 //
 //	hello, proof    Both sides prove that they know the co-op's network secret, with an
 //	                HMAC over both nonces and both identities. A stranger learns nothing.
 //	show            Each side names its device, and sends the device's signature over
 //	                the transport key that the connection has authenticated.
 //	ask, vouch      A side that does not know the other's device asks for credentials:
-//	                a certificate chain, or a newcomer's signed join request (card).
+//	                a certificate chain, or a newcomer's signed join request.
 //	welcome         Each side accepts the other, tells it to wait, or says bye.
 //
 // After that, either side may send a pull at any time, which requests all records that are not
@@ -43,7 +43,7 @@
 //
 //   - its device is authorized;
 //   - it is the founding record;
-//   - it is a device card of a person who is in the co-op;
+//   - it is a device grant of a person who is in the co-op;
 //   - it is an ancestor of an acceptable record that arrived with it.
 //
 // Other records wait in a staging area outside memory and are dropped when the pull ends. If a peer

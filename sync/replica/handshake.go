@@ -37,7 +37,7 @@ func (r *Replica) handleProof(s *session, m wire.Proof) error {
 }
 
 // mac returns the proof that one side knows key, which is the network secret or the key of a
-// newcomer's card. byDialer selects the side. The proof is valid for this session only.
+// newcomer's join request. byDialer selects the side. The proof is valid for this session only.
 func (r *Replica) mac(s *session, key [32]byte, byDialer bool) (mac [32]byte) {
 	own, peer := sha256.Sum256(r.cfg.Transport), sha256.Sum256(s.transport)
 	parts := [][]byte{s.nonce[:], own[:], s.peerNonce[:], peer[:]}
@@ -66,9 +66,9 @@ func (r *Replica) show() wire.Show {
 	return show
 }
 
-// joinRequestKey returns the key that a newcomer's card refers to, which is known to everyone who could
+// joinRequestKey returns the key that a newcomer's join request refers to, which is known to everyone who could
 // admit the device. That is the invite key, the member id for a recovery, or the root key for an
-// additional device. It returns zeros if card is none of these.
+// additional device. It returns zeros if request is none of these.
 func joinRequestKey(request []byte) [32]byte {
 	if c, err := member.ParseJoinRequest(request); err == nil {
 		if c.Recovers != (record.ID{}) {
@@ -83,7 +83,7 @@ func joinRequestKey(request []byte) [32]byte {
 }
 
 // ask requests credentials from a peer whose device is unknown. If the peer is a newcomer, the
-// request proves that this node knows the key that its card refers to.
+// request proves that this node knows the key that its join request refers to.
 func (r *Replica) ask(now time.Time, s *session) error {
 	var ask wire.Ask
 	if s.code != ([8]byte{}) {
@@ -99,8 +99,8 @@ func (r *Replica) ask(now time.Time, s *session) error {
 	return nil
 }
 
-// handleAsk answers a peer that does not know this node's device. A card contains names, so a
-// newcomer sends it only to a peer that has proved that it knows the card's key.
+// handleAsk answers a peer that does not know this node's device. A join request contains names, so a
+// newcomer sends it only to a peer that has proved that it knows the request's key.
 func (r *Replica) handleAsk(s *session, m wire.Ask) error {
 	s.peerAsked = true
 	r.answerAsk(s)
@@ -216,7 +216,7 @@ func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 	return r.ask(now, s)
 }
 
-// handleVouch decides whether to accept an unknown device, given its certificates or its card.
+// handleVouch decides whether to accept an unknown device, given its certificates or its join request.
 func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
 	first := s.joinRequest == nil && len(m.JoinRequest) > 0
 	s.awaitsVouch = first // a newcomer that is admitted elsewhere sends a second vouch

@@ -19,15 +19,15 @@ const (
 	HandshakeTooNew      = "door/too-new"      // a record of a newer version arrived
 	HandshakeUnsigned    = "door/unsigned"     // the device's signature over the transport key is invalid
 	HandshakeUnknown     = "door/unknown"      // no known device or root key certifies the device
-	HandshakeUnknownCode = "door/unknown-code" // the key that the newcomer's card refers to is unknown
-	HandshakeOtherCode   = "door/other-code"   // the peer could not prove that it knows the card's key
+	HandshakeUnknownCode = "door/unknown-code" // the key that the newcomer's join request refers to is unknown
+	HandshakeOtherCode   = "door/other-code"   // the peer could not prove that it knows the request's key
 	HandshakeNotIn       = "door/not-in"       // the device that was asked for credentials is no longer authorized
 	// HandshakeOut means that the device or its owner was removed. The argument says why. After an
 	// equivocation, the bye also carries both records.
 	HandshakeOut              = "door/out"
 	HandshakeDevice           = "door/device"     // the owner may not add this device; argument: why
-	HandshakeJoinRequest      = "door/card"       // the card is malformed; argument: why
-	HandshakeOtherJoinRequest = "door/other-card" // the card is for another device or another co-op
+	HandshakeJoinRequest      = "door/card"       // the request is malformed; argument: why
+	HandshakeOtherJoinRequest = "door/other-card" // the request is for another device or another co-op
 	HandshakeInvite           = "door/invite"     // the invite does not admit this person; argument: why
 	// the name is reserved for someone with other keys; argument: the name
 	HandshakeAwaited = "door/awaited"

@@ -27,7 +27,7 @@ func (r *Replica) handleNewcomer(now time.Time, s *session) error {
 	return nil
 }
 
-// judgeJoinRequest evaluates the signed request (card) that a device presents in order
+// judgeJoinRequest evaluates the signed request that a device presents in order
 // to join, to recover an account, or to become a member's additional device. It
 // reports whether the device is now admitted, or else what it is waiting for.
 //
@@ -94,7 +94,7 @@ func Namesakes(people *member.State, request member.JoinRequest) (all []member.M
 }
 
 // mayAddOwnDevice reports whether this node's device still has to be added to its
-// member, and its own device card allows that.
+// member, and its own device grant allows that.
 func (r *Replica) mayAddOwnDevice() bool {
 	return r.ownJoinRequest != nil && !r.coop.Introduced(r.cfg.Device) &&
 		r.coop.History().TipsOf(r.cfg.Device) == nil &&

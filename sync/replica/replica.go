@@ -30,7 +30,7 @@ type Config struct {
 	Transport []byte                                    // this node's transport identity, as peers see it
 	Secret    [32]byte                                  // the network secret
 	// JoinRequest is a newcomer's credential in the handshake: a join or recovery request, a device
-	// request, or its own device card. It is nil on other nodes.
+	// request, or its own device grant. It is nil on other nodes.
 	JoinRequest []byte
 	Agent       string     // the program's name for peers, such as "coop 0.1.0"
 	Device      record.Key // the public half of Key, known even while Key is nil
@@ -143,7 +143,7 @@ type Replica struct {
 	floods         map[record.ID]*flood        // recent floods, by the person who owns the peer
 	stagingUsage   map[record.ID]*stagingUsage // staging in use, by the person who owns the peer
 	joined         bool
-	ownJoinRequest *member.DeviceGrant // the card with which this device adds itself, or nil
+	ownJoinRequest *member.DeviceGrant // the grant with which this device adds itself, or nil
 
 	quotas     quotas
 	repairs    repairs
@@ -152,7 +152,7 @@ type Replica struct {
 }
 
 // New returns a replica for the records in cfg.Coop. If there are none, the node is a newcomer, and
-// cfg.Card and cfg.Joined say how it joins.
+// cfg.JoinRequest and cfg.Joined say how it joins.
 func New(cfg Config) *Replica {
 	if cfg.Stage == nil {
 		cfg.Stage = func() (Area, error) { return &memoryArea{}, nil }

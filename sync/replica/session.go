@@ -55,7 +55,7 @@ type session struct {
 
 	device       record.Key
 	agent        string
-	code         [8]byte // prefix of the key that a newcomer's card refers to
+	code         [8]byte // prefix of the key that a newcomer's join request refers to
 	awaitsVouch  bool    // whether this node awaits the peer's vouch
 	peerAsked    bool    // whether the peer has asked for this node's credentials
 	vouched      bool    // whether this node has sent its certificates

@@ -106,7 +106,7 @@ func (r *Replica) nextHeader(now time.Time, kind string) (record.Header, error) 
 
 // chooseParents returns the heads that the next record names besides prev. If there are too many,
 // it picks the deepest. For a device's first record it always includes a descendant of the record
-// that introduced the device or the root key that signed its card.
+// that introduced the device or the root key that signed its device grant.
 func (r *Replica) chooseParents(prev history.Ref) []history.Ref {
 	h := r.coop.History()
 	heads := r.otherHeads()

@@ -26,7 +26,7 @@ const (
 	MaxLack = 4096
 	// ids in a [Probe] or a [Have]
 	MaxProbe          = 4096
-	MaxJoinRequestLen = 1 << 10 // bytes of a newcomer's card
+	MaxJoinRequestLen = 1 << 10 // bytes of a newcomer's join request
 	MaxVouch          = 16      // certificates in a [Vouch], and so the longest chain of unknown devices
 	MaxReasonLen      = 400     // bytes of an encoded reason
 	MaxAgentLen       = 64      // bytes of [Show.Agent]
@@ -97,7 +97,7 @@ type (
 		_      struct{} `cbor:",toarray"`
 		Device record.Key
 		Sig    record.Sig
-		Code   [8]byte // prefix of the key that a newcomer's card refers to, or zeros
+		Code   [8]byte // prefix of the key that a newcomer's join request refers to, or zeros
 		Agent  string
 	}
 	// Welcome accepts the peer.
@@ -139,7 +139,7 @@ type (
 		Left    uint64
 	}
 	// End completes the response to a [Pull]. It has the digests of the sender's frontier and of
-	// its header-only (hollow) records.
+	// its header-only records.
 	End struct {
 		_          struct{} `cbor:",toarray"`
 		Digest     [32]byte

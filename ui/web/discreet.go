@@ -4,7 +4,7 @@ import "coop/crdt/rules/member"
 
 // discreetPages classifies the routes for the members whom the bylaw privacy limits. Each list is under the strictest
 // value of the bylaw with which its routes stay open. The [guestPages] always do, and a route that is in no list is
-// closed and fails a test. Package api screens the answers that open pages use, in guest.go.
+// closed and fails a test. The routes that open pages use screen their answers; see [api.Route.Screen].
 var discreetPages = map[string][]string{
 	// They list payments between other people.
 	member.PrivacyOff: {"/books/leavers", "/computer/past"},

@@ -2,7 +2,7 @@ package web
 
 // guestPages lists the routes that a guest may open. Any other shows them a notice instead, so a new page is closed
 // until it is added here. A page belongs here if it shows no money and no baskets, or only those of the accounts that
-// its view sees. Package api screens the answers that such pages use, in guest.go.
+// its view sees. The routes that such pages use screen their answers; see [api.Route.Screen].
 var guestPages = []string{
 	// Home
 	"/", "/find", "/news", "/more", "/manage", "/manage/menus", "/help", "/help/{guide}", "/help/{guide}/{article}",

@@ -52,7 +52,7 @@ type Coop struct {
 }
 
 // Play plays a story in a language, so that it ends before now. It writes the founder's keys and the story's photos
-// into home, which must be empty.
+// into dataDir, which must be empty.
 func Play(story Story, dataDir *keys.DataDir, language string, now time.Time) (*Coop, error) {
 	c := &Coop{dataDir: dataDir, language: language, today: lastDay(now.Local()), random: rand.New(rand.NewPCG(1, 2))}
 	c.state = coop.New(c.load)

@@ -45,7 +45,7 @@ type Syncer struct {
 	state view.Folder
 }
 
-// Open returns the box of a node whose data folder is dataDir. It does nothing until [Syncer.Start].
+// Open returns the Syncer of a node whose data folder is dataDir. It does nothing until [Syncer.Start].
 func Open(n *node.Node, dataDir string) (*Syncer, error) {
 	b := &Syncer{node: n, dataDir: dataDir, chosen: make(chan struct{}, 1)}
 	path, err := files.Read(filepath.Join(dataDir, settingName), maxPathBytes)
@@ -76,7 +76,7 @@ func (b *Syncer) path() string {
 	return status.Path
 }
 
-// Choose makes the box use the folder that the user has typed, now and after restarts. An empty text stops it, and
+// Choose makes the Syncer use the folder that the user has typed, now and after restarts. An empty text stops it, and
 // leaves the files as they are. A new folder must exist, but the one in use may be on a drive that is not plugged in.
 func (b *Syncer) Choose(typed string) error {
 	dir := cleanPath(typed)
@@ -107,7 +107,7 @@ func (b *Syncer) setState(ctx context.Context, state view.Folder) {
 	b.mu.Lock()
 	b.state = state
 	b.mu.Unlock()
-	_ = b.node.SetFolder(ctx, state) // it fails only if the node or the box is stopping
+	_ = b.node.SetFolder(ctx, state) // it fails only if the node or the Syncer is stopping
 }
 
 // keepPlace saves p if it is new. The caller holds b.publishing.

@@ -57,5 +57,5 @@ func mayBeBundleOf(coop record.ID, name string) bool {
 	return named == nil || named[1] == coop.Short()
 }
 
-// coopInName matches the co-op's part of an [computerapi.BundleName].
+// coopInName matches the co-op's part of a [computerapi.BundleName].
 var coopInName = regexp.MustCompile(`coop-([a-z2-7]{8})-`)

@@ -180,7 +180,7 @@ func (s *State) HoldsMoneyOf(who record.ID) bool {
 }
 
 // Promised returns the total of the requests that a person would have to pay, and that are in s but
-// not in minuted, the committed state from which s derives. These reserve nothing yet, so
+// not in committed, the state from which s derives. These reserve nothing yet, so
 // [ledger.State.Provisional] does not count them.
 func (s *State) Promised(committed *State, who record.ID, unit string) (sum int64) {
 	for d := range s.OpenOf(who, s.Next()) {

@@ -165,9 +165,9 @@ func (s *State) Latest(from Number) iter.Seq[Payment] {
 }
 
 // Provisional returns how many minor units a member has paid or reserved by
-// payments that are in s but not in minuted, the committed ledger from which s
+// payments that are in s but not in committed, the ledger from which s
 // derives. New reservations for anything else count too, and money that was
-// reserved in minuted does not count again when a derived payment spends it.
+// reserved in committed does not count again when a derived payment spends it.
 func (s *State) Provisional(committed *State, who record.ID, unit string) int64 {
 	k := AccountKey{Unit: unit, Owner: who}
 	transfers := int64(0)

@@ -159,7 +159,7 @@ func unmarshal(r *record.Record, body any) error {
 	return nil
 }
 
-// unreadable returns the error for a malformed body or card. Only a faulty or malicious program
+// unreadable returns the error for a malformed body or join request. Only a faulty or malicious program
 // produces one, so why is addressed to engineers.
 func unreadable(kind string, why error) error { return reason.New("act/unreadable", kind, why) }
 

@@ -210,7 +210,7 @@ func (s *State) CheckTellers(devices []record.Key) error {
 	return nil
 }
 
-// Recover replaces the keys of a person who lost them with the root and device of a recovery card,
+// Recover replaces the keys of a person who lost them with the root and device of a recovery request,
 // and revokes all their old devices. A teller must first be replaced by a decision, or a simple
 // majority could seize the seat.
 func (s *State) Recover(id record.ID, request []byte) error {

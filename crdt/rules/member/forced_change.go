@@ -18,7 +18,7 @@ const KindForcedChange = "seat/reseat"
 type ForcedChange struct {
 	_        struct{}     `cbor:",toarray"`
 	After    record.ID    // the leader after which the log continues
-	Replaces record.ID    // an earlier re-seating that this one supersedes, or zero
+	Replaces record.ID    // an earlier forced change that this one supersedes, or zero
 	Tellers  []record.Key // devices of distinct full members, in leader order
 	Sigs     []Consent    // sorted by member, without duplicates
 }
@@ -38,7 +38,7 @@ type forcedChangeTerms struct {
 	Tellers         []record.Key
 }
 
-// ParseForcedChange decodes and validates a re-seating, but does not check its signatures.
+// ParseForcedChange decodes and validates a forced change, but does not check its signatures.
 func ParseForcedChange(body []byte) (ForcedChange, error) {
 	return parse[ForcedChange](KindForcedChange, body)
 }
@@ -88,7 +88,7 @@ func (r ForcedChange) Verify(coop record.ID, c Consent) bool {
 	return c.Key.Verify(record.DomainForcedChange, r.terms(coop), c.Sig)
 }
 
-// ForcedChangeNeeds returns the number of signatures that a re-seating needs: two thirds of the voters,
+// ForcedChangeNeeds returns the number of signatures that a forced change needs: two thirds of the voters,
 // rounded up, and at least one.
 func ForcedChangeNeeds(voters int) int { return max(1, (2*voters+2)/3) }
 
@@ -112,7 +112,7 @@ func (s *State) MayHaveHad(id record.ID, key record.Key) bool {
 // replaced. It is not serialized, so only differences between its values have a meaning.
 func (s *State) LostKeys() uint64 { return s.Removals + s.rekeyed }
 
-// Consents reports whether key may sign a re-seating for the person id. They must be an active
+// Consents reports whether key may sign a forced change for the person id. They must be an active
 // member, and key must be their current root, an authorized device or their spare root. The spare
 // counts because a rotation cannot be committed while the log is stalled.
 func (s *State) Consents(id record.ID, key record.Key) bool {
@@ -124,7 +124,7 @@ func (s *State) Consents(id record.ID, key record.Key) bool {
 	return m.Root == key || m.Spare == MemberID(s.Coop, key) || (ok && d.Member == id && !d.excluded())
 }
 
-// ForceChange installs the tellers of the accepted re-seating id, which is the cause of all changes
+// ForceChange installs the tellers of the accepted forced change id, which is the cause of all changes
 // until the next [State.Advance]. devices must have passed [State.CheckTellers].
 func (s *State) ForceChange(id record.ID, devices []record.Key) {
 	s.act, s.decision = id, record.ID{}

@@ -190,9 +190,9 @@ func Found(r *record.Record) (*State, error) {
 	return s, nil
 }
 
-// Introduces returns the people and devices that a founding, admission, rotation or device card
+// Introduces returns the people and devices that a founding, admission, rotation or device grant
 // introduces, for [history.Rules]. It depends on r alone, and returns nil if any signature in the
-// body is invalid. For cards in proposals, see [JoinRequestIntroduces].
+// body is invalid. For requests in proposals, see [JoinRequestIntroduces].
 func Introduces(r *record.Record) []history.Introduction {
 	switch r.Kind {
 	case KindFound:
@@ -223,7 +223,7 @@ func Introduces(r *record.Record) []history.Introduction {
 	return nil
 }
 
-// Certificate returns the device certificate in an admission or a device card. It returns false for
+// Certificate returns the device certificate in an admission or a device grant. It returns false for
 // any other record. A founder needs no certificate, because every node has the founding record.
 func Certificate(r *record.Record) (record.Certificate, bool) {
 	switch r.Kind {
@@ -237,7 +237,7 @@ func Certificate(r *record.Record) (record.Certificate, bool) {
 	return record.Certificate{}, false
 }
 
-// JoinRequestIntroduces returns the introduction made by a recovery card, or nil if the card is invalid or
+// JoinRequestIntroduces returns the introduction made by a recovery request, or nil if the request is invalid or
 // for another co-op.
 //
 // The new keys are introduced under the ID derived from the new root, not under the ID of the

@@ -29,7 +29,7 @@ type JoinRequest struct {
 	DeviceSig record.Sig
 }
 
-// Member returns the ID that a newcomer with this card will have.
+// Member returns the ID that a newcomer with this request will have.
 func (c JoinRequestTerms) Member() record.ID { return MemberID(c.Coop, c.Root) }
 
 // NewJoinRequest fills in the keys of t and signs it as a join request.
@@ -59,7 +59,7 @@ func (t JoinRequestTerms) sign(root, device *record.Private) JoinRequest {
 // Encode returns the canonical encoding of c, which is the body of a [KindIntroduce] operation.
 func (c JoinRequest) Encode() []byte { return record.Marshal(c) }
 
-// ParseJoinRequest decodes and validates a card, including its signatures.
+// ParseJoinRequest decodes and validates a join request, including its signatures.
 func ParseJoinRequest(b []byte) (JoinRequest, error) {
 	return parse[JoinRequest](KindIntroduce, b)
 }
@@ -144,7 +144,7 @@ type DeviceTerms struct {
 type DeviceGrant struct {
 	_ struct{} `cbor:",toarray"`
 	DeviceTerms
-	RootSig   record.Sig // signature of the card's [DeviceGrant.Certificate]
+	RootSig   record.Sig // signature of the grant's [DeviceGrant.Certificate]
 	DeviceSig record.Sig
 }
 
@@ -172,7 +172,7 @@ func (t DeviceTerms) certified() record.CertificateTerms {
 // Encode returns the canonical encoding of c, which is the body of a [KindDeviceAdd] operation.
 func (c DeviceGrant) Encode() []byte { return record.Marshal(c) }
 
-// ParseDeviceGrant decodes and validates a device card, including its signatures.
+// ParseDeviceGrant decodes and validates a device grant, including its signatures.
 func ParseDeviceGrant(b []byte) (DeviceGrant, error) {
 	return parse[DeviceGrant](KindDeviceAdd, b)
 }
@@ -230,7 +230,7 @@ func ParseDeviceRequest(b []byte) (DeviceRequest, error) {
 func (r DeviceRequest) check() error { return r.DeviceTerms.check() }
 
 // Grant checks that r was made with the invite whose public key is invite, and returns the device
-// card signed by root.
+// grant signed by root.
 func (r DeviceRequest) Grant(coop record.ID, invite record.Key, root *record.Private) (DeviceGrant, error) {
 	terms := record.Marshal(r.DeviceTerms)
 	switch {

@@ -1,6 +1,6 @@
 // Package member is the membership part of a co-op's state machine: founding, invites, admission,
 // devices, voting rights, roles, tellers and bylaws (docs/protocol/people.md and invites.md). Tellers are the
-// validators, the devices that commit operations to the log (the minutes).
+// validators, the devices that commit operations to the log.
 //
 // Each person has a root key and a number of devices. The root key adds devices and transfers a
 // teller's seat. Each device has its own key and its own chain of records. A member's ID is
@@ -241,7 +241,7 @@ func (s *State) Clone() *State {
 	return &c
 }
 
-// KeyBeginning returns the key with the given prefix among those that a card can refer to: invite
+// KeyBeginning returns the key with the given prefix among those that a join request can refer to: invite
 // keys, member IDs and root keys.
 func (s *State) KeyBeginning(begins [8]byte) (key [32]byte, ok bool) {
 	copy(key[:], begins[:])
@@ -325,7 +325,7 @@ func (s *State) Author(device record.Key) (Member, error) {
 }
 
 // AuthorOf is like [State.Author] for the device that signed r. In addition, an unknown device may
-// submit its own device card, on behalf of the person whose root signed the card.
+// submit its own device grant, on behalf of the person whose root signed the grant.
 func (s *State) AuthorOf(r *record.Record) (Member, error) {
 	if r.Kind != KindDeviceAdd || s.Devices.Has(r.Device) {
 		return s.Author(r.Device)

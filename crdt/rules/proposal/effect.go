@@ -24,7 +24,7 @@ import (
 
 // Effect is a change that a proposal makes when it passes. The constant of each kind,
 // such as [EffectBudget], says which fields it uses. All other fields must be zero.
-// The fields cannot change, so a kind that needs others keeps them in Card; see [NewEffect].
+// The fields cannot change, so a kind that needs others keeps them in Body; see [NewEffect].
 type Effect struct {
 	_        struct{} `cbor:",toarray"`
 	Kind     string
@@ -62,7 +62,7 @@ type effectSpec struct {
 	checkForm func(Effect) error
 	// checkPollForm, if it is not nil, replaces checkForm in a [KindPoll] record.
 	checkPollForm func(Effect) error
-	// hasBody says that Effect.Card is the effect's field list. See [withBody].
+	// hasBody says that Effect.Body is the effect's field list. See [withBody].
 	hasBody bool
 	// checkBody replaces checkForm for such an effect, whose fields depend on the version of the rules.
 	checkBody func(e Effect, rules int64) error
@@ -80,7 +80,7 @@ type effectSpec struct {
 }
 
 // effectSpecs lists every kind of effect. A new kind needs its own file, a row here, a
-// row in the table of package wish, and the sentence for its describe function in
+// row in service.AllEffects, and the sentence for its describe function in
 // ui/words.
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,

@@ -9,7 +9,7 @@ import (
 )
 
 // EffectRecover replaces the lost keys of Member with those in the recovery request
-// Card.
+// Body.
 const EffectRecover = "recover"
 
 var recoverEffect = effectSpec{

@@ -121,7 +121,7 @@ func (s *State) isSubject(p Proposal, m member.Member) bool {
 	poll := s.PollOf(p.ID)
 	vote, _ := s.Voted(p.ID, m.ID)
 	entered := vote.Option == Yes && (poll.Type == tally.TypeOptIn || poll.Type == tally.TypeDraw)
-	names := func(e Effect) bool { // Card is the encoded body of a later kind of effect
+	names := func(e Effect) bool { // Body has the encoded fields of a later kind of effect
 		return e.Member == m.ID || slices.Contains(e.Members, m.ID) || bytes.Contains(e.Body, m.ID[:]) ||
 			slices.ContainsFunc(e.Keys, func(key record.Key) bool { return slices.Contains(m.Devices, key) })
 	}

@@ -67,5 +67,5 @@ type Env struct {
 	Act  record.ID // the record that is being applied; zero for a query
 	Time int64     // Unix milliseconds of the record that is being applied
 
-	Device record.Key // the device that signed that record; zero for a query, a trial or a re-seating
+	Device record.Key // the device that signed that record; zero for a query, a trial or a forced change
 }

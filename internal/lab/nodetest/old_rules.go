@@ -10,7 +10,7 @@ import (
 	"coop/node/start"
 )
 
-// AsEarlierRelease returns a command that does what w does, also in a co-op that must upgrade. It sets up what an
+// AsEarlierRelease returns a command that does what cmd does, also in a co-op that must upgrade. It sets up what an
 // earlier release would have signed there.
 func AsEarlierRelease(cmd command.Command) command.Command { return command.Upkeep(cmd.Records) }
 

@@ -68,8 +68,8 @@ func (a *Actor) poll() any {
 	return a.openBody(proposal.KindPoll, terms)
 }
 
-// recoveryPoll returns a poll that no command would write. Its card names a device that is in use, so that it locks
-// nobody out if the rules let it pass.
+// recoveryPoll returns a poll that no command would write. Its recovery request names a device that is in use, so that
+// it locks nobody out if the rules let it pass.
 func (a *Actor) recoveryPoll() any {
 	terms := member.JoinRequestTerms{
 		Coop: a.People.Coop, Recovers: a.randomPerson(), Name: "Recovered", DeviceName: "laptop",

@@ -152,7 +152,7 @@ func ownJoinRequests(l *liar) {
 	l.vouch(l.pen, l.wrote)
 }
 
-// unseenRoots introduces one root key repeatedly, in records that are not ancestors of the device cards that it signs.
+// unseenRoots introduces one root key repeatedly, in records that are not ancestors of the device grants that it signs.
 func unseenRoots(l *liar) {
 	tablet, root := l.addDevice(), l.key()
 	terms := member.JoinRequestTerms{Coop: l.People.Coop, Name: "X", DeviceName: "y"}

@@ -118,7 +118,7 @@ func (k *checks) node(n *Node, stored []*record.Record) {
 	}
 }
 
-// checkOrder checks that the minutes only grow and are the same on all nodes.
+// checkOrder checks that the log only grows and is the same on all nodes.
 func (k *checks) checkOrder(n *Node, s *coop.State) {
 	if k.last[n] == s.Last {
 		return
@@ -168,8 +168,9 @@ func (k *checks) checkPayments(n *Node, s *coop.State, batches int) {
 	}
 }
 
-// differ reports diverging minutes. That is a failure, except in worlds where it is expected: more tellers equivocate
-// than consensus tolerates, or members re-seat without holding all of the minutes. There it is counted for checkProof.
+// differ reports diverging logs. That is a failure, except in worlds where it is expected: more tellers equivocate
+// than consensus tolerates, or members force a change without holding the whole log. There it is counted for
+// checkProof.
 func (w *World) differ(rule Rule, format string, args ...any) {
 	if !w.cfg.fourTellers() || w.cfg.Fault == BearTooMuch {
 		w.fail(rule, format, args...)
@@ -412,8 +413,8 @@ func (w *World) finalChecks() {
 	}
 }
 
-// checkProof checks that the minutes diverged only if more tellers equivocated than consensus tolerates or a
-// re-seating reverted something, and that n holds the proof.
+// checkProof checks that the logs diverged only if more tellers equivocated than consensus tolerates or a
+// forced change reverted something, and that n holds the proof.
 func (w *World) checkProof(n *Node) {
 	if w.Stats.Differed == 0 {
 		return

@@ -10,7 +10,7 @@ import (
 // destroyedIn is the round in which Config.Lost destroys the tellers' computers.
 const destroyedIn = 3
 
-// forcedChangePause is the interval between attempts to re-seat after the network heals. It is long enough for
+// forcedChangePause is the interval between attempts to force a change after the network heals. It is long enough for
 // everything that can be committed to be committed first.
 const forcedChangePause = time.Minute
 
@@ -38,7 +38,7 @@ func (w *World) tellersLost() bool {
 }
 
 // forceChange makes the first node write a forced change of the tellers, signed by all members. It does so only if all
-// surviving nodes have the same minutes, which real members would confirm out of band.
+// surviving nodes have the same log, which real members would confirm out of band.
 func (w *World) forceChange() {
 	n := w.nodes[0]
 	if !n.inside() || !w.tellersLost() {
@@ -66,7 +66,7 @@ func (w *World) forceChange() {
 	n.write(member.KindForcedChange, terms.Encode())
 }
 
-// retryForcedChange retries reseat until it succeeds, even though users have otherwise stopped acting.
+// retryForcedChange retries forceChange until it succeeds, even though users have otherwise stopped acting.
 func (w *World) retryForcedChange() {
 	w.forceChange()
 	if w.tellersLost() {

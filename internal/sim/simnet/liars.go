@@ -474,7 +474,7 @@ func (n *Node) propose(who record.ID, device *record.Private) {
 	n.broadcast(n.seal(h, record.Marshal(proposal.CastBody{Proposal: opened.ID, Option: proposal.Yes}), device, opened))
 }
 
-// addDevice signs a device card with the root key, and has the new device publish it as its first record.
+// addDevice signs a device grant with the root key, and has the new device publish it as its first record.
 func addDevice(n *Node) {
 	w := n.w
 	prev := n.last()

@@ -52,11 +52,11 @@ type Node struct {
 	doubts      *replica.Doubts
 	wait        replica.LeaderWait
 	heard       replica.Heard
-	anchors     []record.ID      // anchors of the minutes, stored permanently
+	anchors     []record.ID      // anchors of the log, stored permanently
 	backedUp    []record.ID      // anchors at the last backup
 	joined      int              // number of records on disk when the node joined, or 0
 	otherDisk   []*record.Record // a liar's second disk
-	forgotten   []*record.Record // records of a liar's dormant device, including its card
+	forgotten   []*record.Record // records of a liar's dormant device, including its device grant
 	then        *coop.State      // state as the dormant device knows it
 	caches      coop.Stored      // only the Graph and Fold caches are set
 	graph       []byte           // graph cache that reloadCaches last used

@@ -28,7 +28,7 @@ func (w *World) assignTheft() {
 }
 
 // rewritePast forges a branch that starts before the robbed tellers learned of their successors, and publishes it as
-// ancestors of the thief's next record. Only their stored anchors keep the other nodes on the real minutes.
+// ancestors of the thief's next record. Only their stored anchors keep the other nodes on the real log.
 func rewritePast(n *Node) {
 	w := n.w
 	if !n.inside() || !w.robbedReplaced() {

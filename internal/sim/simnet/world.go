@@ -10,8 +10,7 @@
 //  3. The network heals, users stop acting, and the nodes must converge within a bounded time.
 //
 // The invariants (see [Rule]) are checked throughout, and the first violation ends the run. Some nodes are Byzantine
-// ("liars", see liars.go); the invariants apply to the honest ones. Tellers are the co-op's validators, and the minutes
-// are its committed log.
+// ("liars", see liars.go); the invariants apply to the honest ones. Tellers are the co-op's validators.
 //
 // Every user action and fault has a name, such as "3: B acts 2", and its own random stream, so a run can be replayed
 // with a subset of them. [Minimise] uses this to shrink a failing run.
@@ -41,7 +40,7 @@ type Config struct {
 	// because an anchor stored on either side of the partition would separate the sides for good.
 	Captured bool
 	// Lost destroys the computers of two of four tellers, one more than consensus can do without. The members
-	// then force a change of the tellers (a re-seating).
+	// then force a change of the tellers.
 	Lost bool
 	// Stolen gives one node the keys of three of the first four tellers after they have been replaced. It needs
 	// at least 6 nodes.

@@ -59,7 +59,7 @@ func (e Entry) command() command.Command {
 	return command.OnBehalfOf(e.Owner(), *e.Vote)
 }
 
-// newEntry returns an entry for the account that d shows.
+// newEntry returns an entry for the account that v shows.
 func newEntry(v *view.View, about record.ID) Entry {
 	return Entry{About: about, Account: v.Me.ID, Helped: v.Me.ID != v.Own().Me.ID}
 }

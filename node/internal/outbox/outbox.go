@@ -42,7 +42,7 @@ type Box struct {
 	unstored bool    // whether entries must be stored with the next records
 }
 
-// Open loads the box from s. The function news is called when pages should refresh. If there is an error, the box is
+// Open loads the box from s. It calls changed when pages should refresh. If there is an error, the box is
 // empty and can still be used.
 func Open(s *store.Store, do Loop, changed func()) (*Box, error) {
 	b := &Box{store: s, do: do, changed: changed}

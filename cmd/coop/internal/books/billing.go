@@ -104,7 +104,7 @@ coop billing credit 2027-0004 --rebill`,
 	})
 }
 
-// signDraft signs w with the warnings of its draft, or only shows that.
+// signDraft signs cmd with the warnings of its draft, or only shows that.
 func signDraft[W command.Command](
 	t *cli.Terminal, ctx context.Context, preview api.Route[W, booksapi.InvoiceDraft], cmd W, dryRun bool,
 ) error {
@@ -131,7 +131,7 @@ func signDraft[W command.Command](
 	return t.Sign(ctx, cmd, done, "coop billing show ID")
 }
 
-// checkInput returns the error of w if its input is malformed or too large, and signs nothing.
+// checkInput returns the error of cmd if its input is malformed or too large, and signs nothing.
 func checkInput(t *cli.Terminal, ctx context.Context, cmd command.Command) error {
 	return t.WithClient(ctx, func(ctx context.Context, client *api.Client) error {
 		if err := client.Try(ctx, cmd); err != nil && api.AsError(err).Status == words.Usage {

@@ -51,7 +51,7 @@ func printInvoices(t *cli.Terminal, out booksapi.InvoicesResponse) {
 	}
 }
 
-// noteApproval says that the last change of the named invoice is not booked, if it has an [booksapi.Invoice.Approval].
+// noteApproval says that the last change of the named invoice is not booked, if it has a [booksapi.Invoice.Approval].
 func noteApproval(t *cli.Terminal, name, status, approval string) {
 	if approval != "" {
 		t.Note("%s: %s", cli.Line(name), describeApproval(t, status, approval))
@@ -144,7 +144,7 @@ func printInvoiceSummary(t *cli.Terminal, s booksapi.InvoiceSummary) {
 	t.Warn(s.Held)
 }
 
-// describeCause words the cause of an [booksapi.DifferenceCause].
+// describeCause words the cause of a [booksapi.DifferenceCause].
 func describeCause(t *cli.Terminal, cause string) string {
 	return map[string]string{
 		"markup": t.Tr("markup"), "rounding": t.Tr("rounding"), "surplus": t.Tr("surplus goods"),

@@ -160,7 +160,7 @@ func orderSettleCmd(t *cli.Terminal) *cobra.Command {
 	return c
 }
 
-// reviewSettlement returns the order as it would be settled, and what its supplier gets. It binds w to its totals.
+// reviewSettlement returns the order as it would be settled, and what its supplier gets. It binds cmd to its totals.
 func reviewSettlement(
 	t *cli.Terminal, ctx context.Context, cmd *orders.SettleOrder,
 ) (o ordersapi.OrderResponse, cost string, err error) {

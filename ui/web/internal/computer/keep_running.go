@@ -88,7 +88,7 @@ type KeepTask struct {
 	Problems []*api.Localized // what could not be set up
 }
 
-// KeepTaskOf returns the task for a visit of Home.
+// KeepTaskOf returns the task for a request for Home.
 func KeepTaskOf(r *kit.Request) KeepTask {
 	k, ok := keeperOf(r)
 	if !ok || !k.CanKeepRunning() {

@@ -34,7 +34,7 @@ type deviceRow struct {
 	Selected    bool               // whether its removal form starts open
 }
 
-// deviceInUse is the state of an [peopleapi.Device] that may sign.
+// deviceInUse is the state of a [peopleapi.Device] that may sign.
 const deviceInUse = "in use"
 
 func listDevices(pr *api.Presenter) (deviceList, error) {

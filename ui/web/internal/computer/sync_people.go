@@ -86,7 +86,7 @@ func (r syncRow) merge(other syncRow) syncRow {
 	return r
 }
 
-// listSyncRows returns a row for everyone else who has an authorized device. peers describes v.Peers.
+// listSyncRows returns a row for everyone else who has an authorized device. others describes pr.Peers.
 func listSyncRows(pr *api.Presenter, others []computerapi.Peer, paths []computerapi.DevicePath) (rows []syncRow) {
 	live := map[record.Key]*computerapi.Peer{}
 	for i, p := range pr.Peers {

@@ -21,7 +21,7 @@ import (
 const newProposalPath = "/decisions/new"
 
 // pollKind is the value of the query parameter "what" for a proposal without
-// effects, which is the default. Its other values are the kinds of [wish.EffectKinds].
+// effects, which is the default. Its other values are the kinds of [decideapi.EffectKinds].
 const pollKind = "poll"
 
 // proposePage is the page that opens a proposal. It shows the form for a question or an effect, and then a preview.
@@ -236,7 +236,7 @@ func previewProposal(r *kit.Request) (string, error) {
 // titleSuggested is the value of [kit.Request.Result] after a title was generated.
 const titleSuggested = "title suggested"
 
-// automaticTitle returns a title that says what w changes, or "" for a poll.
+// automaticTitle returns a title that says what cmd changes, or "" for a poll.
 func automaticTitle(r *kit.Request, cmd decide.OpenProposal) (title string, err error) {
 	err = r.ReadView(func(at *api.Presenter) error {
 		terms, err := cmd.Terms(service.NewAuthor(at.View))

@@ -18,7 +18,7 @@ import (
 	"coop/ui/web/internal/shared"
 )
 
-// searchPage shows the things in the co-op that contain all words of a search, and the guides that match it.
+// searchPage shows the items in the co-op that contain all words of a search, and the guides that match it.
 type searchPage struct {
 	Search     string
 	Corrected  string         // the spelling that was searched because the typed one found nothing

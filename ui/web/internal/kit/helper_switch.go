@@ -82,7 +82,7 @@ func (r *Request) chosenAccount(own *api.Presenter) string {
 	return ""
 }
 
-// useAccount returns the view and the status with which to build a page, and prepares the switch.
+// useAccount returns the presenter and the status with which to build a page, and prepares the switch.
 func (r *Request) useAccount(p Route, own *api.Presenter, status allapi.Status) (*api.Presenter, allapi.Status) {
 	if !status.Joined || status.Me == nil || !slices.Contains(r.Server.Site.merged.ForHelpers, p.Path) {
 		return own, status

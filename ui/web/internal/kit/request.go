@@ -131,7 +131,7 @@ func (r *Request) setDownloadHeaders(name string) {
 		mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 }
 
-// ReadView calls at with a view of the node's state, for an action that must look something up first.
+// ReadView calls at with a presenter of the node's state, for an action that must look something up first.
 func (r *Request) ReadView(at func(*api.Presenter) error) (err error) {
 	if r.building != nil { // the node would wait for itself
 		return at(r.building)

@@ -25,7 +25,7 @@ type Route struct {
 	Consents []string // the actions that are refused once [Page.Shown] of the posting page no longer holds
 }
 
-// PageBuilder builds a page. The view is nil while no node is attached.
+// PageBuilder builds a page. The presenter is nil while no node is attached.
 type PageBuilder func(*api.Presenter, *Request) (Page, error)
 
 // Actions maps the "do" field of a form to its action. An action returns the address to go to next: "" or a fragment
@@ -37,7 +37,7 @@ type Page struct {
 	Template string    // the template in pages/, without its extension
 	Title    string    // the title, as a translation key; the co-op's name is appended
 	TitleArg string    // user text that replaces {0} in the title
-	Data     any       // the template's data; it must not refer to the view, which expires first
+	Data     any       // the template's data; it must not refer to the presenter, which expires first
 	Live     string    // space-separated ids of the elements that live updates replace
 	Style    string    // the name of a further style sheet in styles/pages, without its extension; may be empty
 	Shown    string    // the poll to which its forms can consent, from [Shown]; may be empty

@@ -26,7 +26,7 @@ type Subject struct {
 	Tab       string
 	OtherTabs map[string]string
 
-	// Items describes the things that have a page here, by the Kind of an [api.Item].
+	// Items describes the items that have a page here, by the Kind of an [api.Item].
 	Items map[string]ItemPages
 
 	// ErrorFields says which field of a rejected form to mark. Its entries apply to the forms of all subjects.
@@ -79,7 +79,7 @@ const (
 // NoTab is the tab of a page that belongs to none.
 const NoTab = "none"
 
-// ItemPages describes a kind of thing that tasks and notifications link to.
+// ItemPages describes a kind of item that tasks and notifications link to.
 type ItemPages struct {
 	Path string // the path below which each one has a page
 	Icon string // the icon of its notifications, or "" for a bell
@@ -99,8 +99,8 @@ type TaskStyle struct {
 	Tab      string // a page of the tab that counts it, or "" for Home
 	Heading  template.HTML
 	Action   template.HTML            // the label of its button
-	Path     func(allapi.Task) string // where the button leads; nil means the page of its thing
-	Suffix   string                   // is appended to the page of its thing
+	Path     func(allapi.Task) string // where the button leads; nil means the page of its item
+	Suffix   string                   // is appended to the page of its item
 	ID       string                   // the HTML id of the heading, if other pages link to it
 	MorePath string                   // the page that lists the tasks for which there is no room, if any
 	First    bool                     // whether it comes before other kinds, because someone is waiting for an answer
@@ -123,7 +123,7 @@ func (f Frame) TaskStyles() map[view.TaskKind]TaskStyle {
 	return all
 }
 
-// PathOf returns the path of a thing's page.
+// PathOf returns the path of an item's page.
 func (f Frame) PathOf(t *api.Item) string { return f.PageOf(t.Kind).Path + t.ID.String() }
 
 // PageOf describes the pages of a kind of [api.Item].

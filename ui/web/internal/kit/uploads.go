@@ -87,7 +87,7 @@ func (r *Request) addUpload(part *multipart.Part, unread int64) (string, error) 
 }
 
 // addPhoto stores an uploaded picture as a photo and returns its name. A QR code or a logo is not stored, but kept
-// in v.picture for the page that asked for it.
+// in r.picture for the page that asked for it.
 func (r *Request) addPhoto(part *multipart.Part, unread int64) (string, error) {
 	file, raw := io.Reader(part), slices.Contains(r.Server.Site.merged.RawPictures, r.URL.Path)
 	if raw { // only text can follow it

@@ -15,7 +15,7 @@ import (
 // refusedField marks a form that includes the lines of a refused basket.
 const refusedField = "refused"
 
-// unsentBasket returns the basket of the account that v shows, if it is in the outbox.
+// unsentBasket returns the basket of the account that pr shows, if it is in the outbox.
 func unsentBasket(pr *api.Presenter, r *kit.Request, o order.Order) (node.OutboxEntry, bool) {
 	return r.Backend.Node.Outbox.Find(o.ID, pr.Me.ID)
 }

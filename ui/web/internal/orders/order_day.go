@@ -170,7 +170,7 @@ func (d *supplyDayPage) addCharges(pr *api.Presenter) {
 	unit, _ := pr.State.People.Unit(d.Order.Unit)
 	var sum int64
 	for _, o := range d.With(order.Delivered.String()) {
-		charged, _ := ledger.ParseAmount(o.Charged, unit) // the view formatted it
+		charged, _ := ledger.ParseAmount(o.Charged, unit) // the presenter formatted it
 		sum += charged
 	}
 	d.ToCharge = d.format(pr, sum)

@@ -219,7 +219,7 @@ func deliverOrder(r *kit.Request) (string, error) {
 	return saveDelivery(r, cmd, r.Say("The delivery is recorded. You can correct it until you settle the order."))
 }
 
-// saveDelivery signs w once the user has confirmed any unusually large values in it.
+// saveDelivery signs cmd once the user has confirmed any unusually large values in it.
 func saveDelivery(r *kit.Request, cmd orders.DeliverOrder, done template.HTML) (string, error) {
 	if err := r.ReadView(func(at *api.Presenter) error { return confirmDoubts(r, cmd.Doubts(at.View)) }); err != nil {
 		return "", err

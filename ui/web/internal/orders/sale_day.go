@@ -42,7 +42,7 @@ func (d *dayPage) addAmounts(pr *api.Presenter, orders ...ordersapi.OrderRespons
 			continue
 		}
 		for _, m := range o.Members {
-			charge, _ := ledger.ParseAmount(cmp.Or(m.Net, m.Charge), unit) // the view formatted it
+			charge, _ := ledger.ParseAmount(cmp.Or(m.Net, m.Charge), unit) // the presenter formatted it
 			sums[m.Who.ID] += charge
 		}
 	}

@@ -30,7 +30,7 @@ func joinRequests(pr *api.Presenter) (requestList, error) {
 }
 
 // ApproveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
-// With the field "member", it also takes the step towards membership that the card announced.
+// With the field "member", it also takes the step towards membership that the request announced.
 func ApproveRequest(r *kit.Request) (string, error) {
 	cmd := people.Admit{Who: r.Typed("id"), Sure: r.Typed("sure") != ""}
 	var approved peopleapi.Newcomer

@@ -88,7 +88,7 @@ func nameActions() map[string]string {
 	return all
 }
 
-// SigningFunctions returns a test for whether a function that [Actions] names calls Visit.Do, directly or not. It
+// SigningFunctions returns a test for whether a function that [Actions] names calls Request.Do, directly or not. It
 // fails if any other function executes a command, because that would bypass the check for repeats.
 func SigningFunctions(t *testing.T) func(string) bool {
 	calls := map[string][]string{}
