@@ -7,11 +7,11 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/allowance"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/menu"
+	"coop/crdt/rules/sale"
 	"coop/node/reminder"
 	"coop/node/service/accounts"
 	"coop/node/service/debts"
@@ -72,37 +72,6 @@ func payOutTasks(v *view.View) (list view.TaskList) {
 			What: reason.New("task/pay-out", p.Member, sum), Dismiss: view.DismissKey(TaskPayOut, id),
 			About: accounts.FirstBankAccount(v, p.Unit), People: []record.ID{p.Member}, Amounts: []reason.Amount{sum},
 		})
-	}
-	return list
-}
-
-// askToPay names the approved debt, and what the supplier is owed in addition once that is reviewed.
-func askToPay(v *view.View, debt debts.SupplierDebt) *reason.Reason {
-	held := reason.Amount{Unit: debt.Amount.Unit}
-	for c := range v.State.Allowances.Unreviewed() {
-		if c.Status == allowance.Waiting && c.To == debt.Supplier && c.Unit == held.Unit {
-			held.N += c.Amount
-		}
-	}
-	if held.N > 0 {
-		return reason.New("task/review-supplier", debt.Supplier, debt.Amount, held)
-	}
-	return reason.New("task/pay-supplier", debt.Supplier, debt.Amount)
-}
-
-func paySupplierTasks(v *view.View) (list view.TaskList) {
-	if !v.Me.Holds(member.Treasurer) || v.State.Bank.Accounts.Len() == 0 {
-		return list
-	}
-	addRecoveryTasks(v, &list)
-	for _, debt := range SuppliersToPay(v) {
-		if account := accounts.FirstBankAccount(v, debt.Amount.Unit); account != (record.ID{}) {
-			list.Add(view.Task{
-				What: askToPay(v, debt), About: account,
-				Dismiss: view.DismissKey(TaskPaySupplier, debt.Supplier, debt.Amount.N),
-				Amounts: []reason.Amount{debt.Amount},
-			})
-		}
 	}
 	return list
 }
@@ -257,5 +226,18 @@ func readBankLine(r *view.Notifier, n view.Notification, k bank.Key) {
 		case p.To == r.Me.ID:
 			r.Notify(n, view.WhyAccount, id, reason.New("news/top-up", sum))
 		}
+	}
+}
+
+// readSaleLine tells a seller of a payment or refund, if the record n posted one of its payments.
+func readSaleLine(r *view.Notifier, n view.Notification, k bank.Key, x sale.Sale) {
+	sum := reason.Amount{N: k.Magnitude(), Unit: x.Unit}
+	what := reason.New("news/sale-paid", sum, view.SaleReference(x.Source))
+	if k.Amount < 0 {
+		what = reason.New("news/sale-refunded", sum, view.SaleReference(x.Source))
+	}
+	posted := func(id record.ID) bool { _, ok := postedBy(r, n, id); return ok }
+	if slices.ContainsFunc(r.State.Bank.PaymentsOf(k), posted) {
+		r.Notify(n, view.WhyAccount, x.ID, what)
 	}
 }

@@ -3,11 +3,44 @@ package banking
 import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
 	"coop/node/service/accounts"
 	"coop/node/service/debts"
 	"coop/node/view"
 )
+
+// askToPay names the approved debt, and what the supplier is owed in addition once that is reviewed.
+func askToPay(v *view.View, debt debts.SupplierDebt) *reason.Reason {
+	held := reason.Amount{Unit: debt.Amount.Unit}
+	for c := range v.State.Allowances.Unreviewed() {
+		if c.Status == allowance.Waiting && c.To == debt.Supplier && c.Unit == held.Unit {
+			held.N += c.Amount
+		}
+	}
+	if held.N > 0 {
+		return reason.New("task/review-supplier", debt.Supplier, debt.Amount, held)
+	}
+	return reason.New("task/pay-supplier", debt.Supplier, debt.Amount)
+}
+
+func paySupplierTasks(v *view.View) (list view.TaskList) {
+	if !v.Me.Holds(member.Treasurer) || v.State.Bank.Accounts.Len() == 0 {
+		return list
+	}
+	addRecoveryTasks(v, &list)
+	for _, debt := range SuppliersToPay(v) {
+		if account := accounts.FirstBankAccount(v, debt.Amount.Unit); account != (record.ID{}) {
+			list.Add(view.Task{
+				What: askToPay(v, debt), About: account,
+				Dismiss: view.DismissKey(TaskPaySupplier, debt.Supplier, debt.Amount.N),
+				Amounts: []reason.Amount{debt.Amount},
+			})
+		}
+	}
+	return list
+}
 
 // addRecoveryTasks asks to withdraw the write-offs of customers who have paid after all.
 func addRecoveryTasks(v *view.View, list *view.TaskList) {

@@ -20,6 +20,14 @@ import (
 	"coop/node/view"
 )
 
+// The kinds of tasks about the books.
+const (
+	TaskAudit view.TaskKind = "audit" // check and sign the latest closed period
+	TaskLimit view.TaskKind = "limit" // the user's balance is near a limit or beyond it
+
+	TaskWitnessPeriod view.TaskKind = "witness-period" // agree that the open period ends early, as the sole teller asks
+)
+
 // PeriodSubject is the [view.Subject] of levies, periods and shares.
 var PeriodSubject = view.Subject{
 	Tasks: []view.TaskSource{
@@ -38,14 +46,6 @@ var PeriodSubject = view.Subject{
 	DescribePayment: describePeriodPayment,
 	Notify:          notifyOfPeriod,
 }
-
-// The kinds of tasks about the books.
-const (
-	TaskAudit view.TaskKind = "audit" // check and sign the latest closed period
-	TaskLimit view.TaskKind = "limit" // the user's balance is near a limit or beyond it
-
-	TaskWitnessPeriod view.TaskKind = "witness-period" // agree that the open period ends early, as the sole teller asks
-)
 
 // MayClosePeriod reports whether this computer should be offered to end the open period: as a teller, or as the
 // witness for whom a sole teller is waiting.
@@ -92,6 +92,32 @@ func limitTasks(v *view.View) (list view.TaskList) {
 		}
 	}
 	return list
+}
+
+// LimitWarning says whether a person's account would be near or beyond one of its limits after a change in minor
+// units. Reserved amounts count as spent. It returns nil if there is nothing to warn of, and under rules version 1.
+func LimitWarning(v *view.View, k ledger.AccountKey, change int64) *reason.Reason {
+	people, accounts := v.State.People, v.State.Ledger
+	if m, ok := people.Members.Get(k.Owner); !people.Has(member.Bookkeeping) || !ok || m.Gone() {
+		return nil
+	}
+	near := func(n, limit int64) bool {
+		from, _ := arith.MulDiv(limit, people.Bylaws.Number(member.LimitWarn), 100, arith.Up)
+		return from > 0 && n >= from
+	}
+	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: k.Unit} }
+	a := accounts.Account(k)
+	limit := accounts.Limit(people, k)
+	maximum := accounts.MaxBalance(people, k)
+	switch balance := a.Balance - a.Reserved + change; {
+	case -balance > limit:
+		return reason.New("limit/overdrawn", in(-balance-limit), in(limit))
+	case near(-balance, limit):
+		return reason.New("limit/near-credit", in(limit+balance), in(limit))
+	case near(a.Balance+change, maximum):
+		return reason.New("limit/near-maximum", in(max(maximum-a.Balance-change, 0)), in(maximum))
+	}
+	return nil
 }
 
 func identifyPeriod(s *coop.State, id record.ID) view.Item {
@@ -143,22 +169,6 @@ func FindPeriod(s *coop.State, typed string) (period.Period, error) {
 		}
 	}
 	return period.Period{}, reason.New("period/none", typed)
-}
-
-// FindShareClass returns the class of shares with a code. If typed is empty, the co-op must have only one.
-func FindShareClass(s *coop.State, typed string) (found period.ShareClass, err error) {
-	typed = strings.ToLower(strings.TrimSpace(typed))
-	var codes []string
-	for code, c := range s.Books.Classes.All() {
-		if string(code) == typed || (typed == "" && s.Books.Classes.Len() == 1) {
-			return c, nil
-		}
-		codes = append(codes, string(code))
-	}
-	if codes == nil {
-		return found, reason.New("share/none")
-	}
-	return found, reason.New("share/which", codes)
 }
 
 func describePeriodRecord(_ *view.View, r *record.Record) *reason.Reason {
@@ -271,67 +281,6 @@ func readDividends(r *view.Notifier, n view.Notification, decision record.ID) {
 		if p, _ := r.State.Books.Portions.Get(period.PortionKey{Dividend: d.ID, Member: r.Me.ID}); p.Amount > 0 {
 			r.Notify(n, view.WhyAccount, d.ID,
 				reason.New("news/dividend", reason.Amount{N: p.Amount, Unit: d.Terms.Unit}))
-		}
-	}
-}
-
-// LimitWarning says whether a person's account would be near or beyond one of its limits after a change in minor
-// units. Reserved amounts count as spent. It returns nil if there is nothing to warn of, and under rules version 1.
-func LimitWarning(v *view.View, k ledger.AccountKey, change int64) *reason.Reason {
-	people, accounts := v.State.People, v.State.Ledger
-	if m, ok := people.Members.Get(k.Owner); !people.Has(member.Bookkeeping) || !ok || m.Gone() {
-		return nil
-	}
-	near := func(n, limit int64) bool {
-		from, _ := arith.MulDiv(limit, people.Bylaws.Number(member.LimitWarn), 100, arith.Up)
-		return from > 0 && n >= from
-	}
-	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: k.Unit} }
-	a := accounts.Account(k)
-	limit := accounts.Limit(people, k)
-	maximum := accounts.MaxBalance(people, k)
-	switch balance := a.Balance - a.Reserved + change; {
-	case -balance > limit:
-		return reason.New("limit/overdrawn", in(-balance-limit), in(limit))
-	case near(-balance, limit):
-		return reason.New("limit/near-credit", in(limit+balance), in(limit))
-	case near(a.Balance+change, maximum):
-		return reason.New("limit/near-maximum", in(max(maximum-a.Balance-change, 0)), in(maximum))
-	}
-	return nil
-}
-
-// TaskConfirmShares asks a second officer to confirm a [period.Instruction].
-const TaskConfirmShares view.TaskKind = "confirm-shares"
-
-// DescribeInstruction says what i would do.
-func DescribeInstruction(i period.Instruction) *reason.Reason {
-	switch {
-	case i.Count == 0:
-		return reason.New("share/withdraws", i.Holder)
-	case i.To != record.ID{}:
-		return reason.New("share/transfers", i.Holder, i.Count, string(i.Code), i.To)
-	case i.Gift:
-		return reason.New("share/donates", i.Holder, i.Count, string(i.Code))
-	}
-	return reason.New("share/returns", i.Holder, i.Count, string(i.Code))
-}
-
-func instructionTasks(v *view.View) (list view.TaskList) {
-	for _, i := range v.State.Books.Instructions.All() {
-		if v.State.BooksEnv().MayConfirm(v.Me, i) {
-			what := reason.New("task/confirm-shares", DescribeInstruction(i))
-			list.Add(view.Task{What: what, People: []record.ID{i.Holder}})
-		}
-	}
-	return list
-}
-
-// readTransfer reports shares that the user received by a record. An officer's first signature moves none.
-func readTransfer(r *view.Notifier, n view.Notification, b period.TransferBody) {
-	for m := range r.State.Books.MovementsOf(period.HoldingKey{Code: b.Code, Holder: r.Me.ID}) {
-		if m.Act == n.ID && m.Change > 0 {
-			r.Notify(n, view.WhyAccount, m.Other, reason.New("news/shares", m.Other, m.Change))
 		}
 	}
 }

@@ -12,28 +12,6 @@ import (
 	"coop/node/view"
 )
 
-// instalmentDue reports whether the next payment of a budget line is due. After a complete instalment of a periodic
-// line, the next one is due a period later.
-func instalmentDue(v *view.View, key ledger.BudgetKey, b ledger.Budget) bool {
-	if b.Line.PeriodDays == 0 || b.Made == 0 || b.Begun() {
-		return true
-	}
-	payee := ledger.AccountKey{Unit: b.Line.Unit, Owner: b.Line.Payee}
-	periodStart := v.Now.Add(-time.Duration(b.Line.PeriodDays) * view.Day).UnixMilli()
-	for n := v.State.Ledger.Account(payee).Entries; n > 0; n-- {
-		entry, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: payee, Number: n - 1})
-		if entry.Change < 0 {
-			continue
-		}
-		if p, _ := v.State.Ledger.Payments.Get(entry.Payment); p.For == key.Proposal {
-			if from, ok := payments.BudgetLineOf(v, p); ok && from == key {
-				return p.Time <= periodStart
-			}
-		}
-	}
-	return true
-}
-
 const (
 	TaskPayExpense   view.TaskKind = "pay-expense"   // pay an approved expense from the treasury
 	TaskFinalBalance view.TaskKind = "final-balance" // settle the balance of a former member
@@ -67,6 +45,28 @@ func payExpenseTasks(v *view.View) (list view.TaskList) {
 		})
 	}
 	return list
+}
+
+// instalmentDue reports whether the next payment of a budget line is due. After a complete instalment of a periodic
+// line, the next one is due a period later.
+func instalmentDue(v *view.View, key ledger.BudgetKey, b ledger.Budget) bool {
+	if b.Line.PeriodDays == 0 || b.Made == 0 || b.Begun() {
+		return true
+	}
+	payee := ledger.AccountKey{Unit: b.Line.Unit, Owner: b.Line.Payee}
+	periodStart := v.Now.Add(-time.Duration(b.Line.PeriodDays) * view.Day).UnixMilli()
+	for n := v.State.Ledger.Account(payee).Entries; n > 0; n-- {
+		entry, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: payee, Number: n - 1})
+		if entry.Change < 0 {
+			continue
+		}
+		if p, _ := v.State.Ledger.Payments.Get(entry.Payment); p.For == key.Proposal {
+			if from, ok := payments.BudgetLineOf(v, p); ok && from == key {
+				return p.Time <= periodStart
+			}
+		}
+	}
+	return true
 }
 
 // finalBalanceTasks gives a treasurer one task for each unit in which a former member's balance is not zero.

@@ -19,6 +19,17 @@ const (
 	TaskRedo         view.TaskKind = "redo"          // repeat any other lost act
 )
 
+// RecoverySubject is the [view.Subject] of lost and replaced devices, and of what they had signed.
+var RecoverySubject = view.Subject{
+	Tasks: []view.TaskSource{
+		{Kind: peers.TaskRemoveDevice, Find: peers.RemoveDeviceTasks, BeforeUpgrade: true},
+		{Kind: TaskPayAgain, Find: lostPaymentTasks(TaskPayAgain)},
+		{Kind: TaskRequestAgain, Find: lostPaymentTasks(TaskRequestAgain)},
+		{Kind: TaskRedo, Find: redoTasks},
+	},
+	DescribeRecord: describeDevices,
+}
+
 // isPaidAgain reports whether either party has since sent or requested an equal payment that is not in matched, and
 // adds it there.
 func isPaidAgain(v *view.View, l peers.LostAct, p view.RevertedPayment, matched map[record.ID]bool) bool {
@@ -112,15 +123,4 @@ func describeDevices(_ *view.View, r *record.Record) *reason.Reason {
 		}
 	}
 	return nil
-}
-
-// RecoverySubject is the [view.Subject] of lost and replaced devices, and of what they had signed.
-var RecoverySubject = view.Subject{
-	Tasks: []view.TaskSource{
-		{Kind: peers.TaskRemoveDevice, Find: peers.RemoveDeviceTasks, BeforeUpgrade: true},
-		{Kind: TaskPayAgain, Find: lostPaymentTasks(TaskPayAgain)},
-		{Kind: TaskRequestAgain, Find: lostPaymentTasks(TaskRequestAgain)},
-		{Kind: TaskRedo, Find: redoTasks},
-	},
-	DescribeRecord: describeDevices,
 }

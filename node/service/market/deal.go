@@ -8,7 +8,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/deal"
 	"coop/crdt/rules/ledger"
-	"coop/crdt/rules/listing"
 	"coop/crdt/rules/menu"
 	"coop/node/reminder"
 	"coop/node/view"
@@ -50,10 +49,6 @@ func comingDealDates(v *view.View) (all []view.UpcomingDate) {
 
 func hasDealHistory(v *view.View, p menu.Part) bool {
 	return p == menu.Offers && (view.NotEmpty(v.State.Deals.OfParty(v.Me.ID, math.MaxInt64)) || HasListing(v))
-}
-
-func HasListing(v *view.View) bool {
-	return view.MayHave(v.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == v.Me.ID })
 }
 
 func describeDealPayment(_ *view.View, p ledger.Payment, label string) *reason.Reason {

@@ -1,22 +1,78 @@
 package market
 
 import (
+	"iter"
+	"slices"
+
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
+	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/sealed"
 	"coop/node/reminder"
+	"coop/node/service/decide"
 	"coop/node/view"
 )
+
+const TaskSettle view.TaskKind = "settle" // resolve conflicting edits of a listing
+
+// ListingSubject is the [view.Subject] of listings and comments.
+var ListingSubject = view.Subject{
+	Tasks:          []view.TaskSource{{Kind: TaskSettle, Find: settleTasks}},
+	Kinds:          []view.ItemKind{{Name: "listing", Reminders: reminder.Deals}},
+	DescribeRecord: describeDocument,
+	NotifyOfOthers: notifyOfDocument,
+}
+
+func settleTasks(v *view.View) (list view.TaskList) {
+	for _, l := range UnsettledListings(v) {
+		list.Add(view.Task{What: reason.New("task/settle", l.ID), Listing: &l.Listing})
+	}
+	return list
+}
+
+func HasListing(v *view.View) bool {
+	return view.MayHave(v.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == v.Me.ID })
+}
 
 // MayTakeOver reports whether a listing was posted by someone else for the user, or for a member whom they help.
 func MayTakeOver(v *view.View, l *listing.Listing) bool {
 	person, ok := view.ListedFor(v.State, l)
 	return ok && !v.IsMe(l.Owner) && view.ManagesListings(v.State, v.Me.ID, person) &&
 		view.Replacement(v.State, l) == record.ID{}
+}
+
+// RefsOfComments iterates over the records that created the comments on a subject.
+func RefsOfComments(v *view.View, about record.ID) iter.Seq[history.Ref] {
+	return func(yield func(history.Ref) bool) {
+		var ids []record.ID
+		add := func(about record.ID) {
+			for c := range v.State.CommentsAbout(about) {
+				ids = append(ids, c.ID)
+			}
+		}
+		if c, _ := v.State.Comments.Get(about); decide.OpensDiscussion(v.State, c) {
+			ids = append(ids, about)
+		}
+		for _, subject := range decide.SubjectsOf(v.State, about) {
+			add(subject)
+			// see [decide.SubjectOf]
+			for _, schema := range []string{meeting.ReplySchema, proposal.AmendmentSchemaName} {
+				for doc := range v.State.DocumentsAbout(schema, subject) {
+					add(doc.ID)
+				}
+			}
+		}
+		for _, id := range slices.Compact(record.SortIDs(ids)) {
+			if ref, held := v.Coop.History().Find(id); held && !yield(ref) {
+				return
+			}
+		}
+	}
 }
 
 func describeDocument(_ *view.View, r *record.Record) *reason.Reason {
@@ -95,21 +151,4 @@ func notifyOfDocument(r *view.Notifier, n view.Notification, kind string, _ hist
 		why = view.WhyCommented
 	}
 	r.Notify(n, why, c.About, reason.New(view.CommentCode, n.By, c.About))
-}
-
-const TaskSettle view.TaskKind = "settle" // resolve conflicting edits of a listing
-
-// ListingSubject is the [view.Subject] of listings and comments.
-var ListingSubject = view.Subject{
-	Tasks:          []view.TaskSource{{Kind: TaskSettle, Find: settleTasks}},
-	Kinds:          []view.ItemKind{{Name: "listing", Reminders: reminder.Deals}},
-	DescribeRecord: describeDocument,
-	NotifyOfOthers: notifyOfDocument,
-}
-
-func settleTasks(v *view.View) (list view.TaskList) {
-	for _, l := range UnsettledListings(v) {
-		list.Add(view.Task{What: reason.New("task/settle", l.ID), Listing: &l.Listing})
-	}
-	return list
 }

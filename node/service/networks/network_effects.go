@@ -11,33 +11,8 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/node/command"
 	"coop/node/outside"
-	"coop/node/service/decide"
 	"coop/node/view"
 )
-
-// ProposeNetwork opens a vote to join a network, to change the limit or the delegates, or to close the account.
-// Fields that are omitted keep their present values.
-type ProposeNetwork struct {
-	Title     string   `json:"title,omitempty"` // defaults to the network's name
-	Code      string   `json:"code,omitempty"`  // the membership code that the network shows to this co-op
-	Limit     string   `json:"limit,omitempty"` // how much the co-op may owe or be owed; 0 closes the account
-	Unit      string   `json:"unit,omitempty"`  // defaults to the network's, if the co-op has that
-	Delegates []string `json:"delegates,omitempty"`
-}
-
-func (cmd ProposeNetwork) Records(a *command.Author) ([]command.Unsigned, error) {
-	var t network.Terms
-	if err := readMembershipCode(a, cmd.Code, nil, &t); err != nil {
-		return nil, err
-	}
-	if cmd.Limit != "" && cmd.Unit != "" && t.NetworkUnit != "" && command.NamedUnit(a.State, cmd.Limit) == "" {
-		cmd.Limit += " " + cmd.Unit // it takes precedence over the network's
-	}
-	fields := command.Values{"code": {cmd.Code}, "amount": {cmd.Limit}, "unit": {cmd.Unit}, "who": cmd.Delegates}
-	return decide.OpenProposal{
-		Title: cmp.Or(cmd.Title, t.Name), Changes: []command.Change{{Kind: proposal.EffectNetwork, Fields: fields}},
-	}.Records(a)
-}
 
 // NetworkEffects describes the effect that joins a network.
 var NetworkEffects = []command.EffectSpec{{

@@ -2,7 +2,6 @@ package orders
 
 import (
 	"slices"
-	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
@@ -58,51 +57,6 @@ func FindOrder(s *coop.State, typed string) (order.Order, error) {
 		o, _ = s.Orders.Orders.Get(id)
 	}
 	return o, err
-}
-
-// FindSupplierIn returns the supplier that has a name or an ID prefix.
-func FindSupplierIn(s *coop.State, typed string) (order.Supplier, error) {
-	owner, ok := view.FindOwner(s, typed, ledger.OwnerSupplier)
-	if supplier, known := s.Orders.Suppliers.Get(owner.ID); ok && known {
-		return supplier, nil
-	}
-	return order.Supplier{}, reason.New("supplier/none", typed)
-}
-
-// FindSupplier is like the function [FindSupplierIn], and also accepts the ID of the record that added the supplier.
-func FindSupplier(v *view.View, typed string) (order.Supplier, error) {
-	supplier, err := FindSupplierIn(v.State, typed)
-	if err == nil {
-		return supplier, nil
-	}
-	if added, ok := v.State.Orders.Suppliers.Get(v.PartyAddedBy(typed)); ok {
-		return added, nil
-	}
-	return supplier, err
-}
-
-// SupplierNote returns the stand-in article under which a supplier's details hold what each order tells it, such as
-// the co-op's customer number, and that text.
-func SupplierNote(s *coop.State, supplier record.ID) (order.Article, string) {
-	return supplierDetail(s, supplier, supplierNoteCode)
-}
-
-// SupplierEmail is like [SupplierNote] for the address to which orders are sent.
-func SupplierEmail(s *coop.State, supplier record.ID) (order.Article, string) {
-	return supplierDetail(s, supplier, supplierEmailCode)
-}
-
-const (
-	supplierNoteCode  = "(order note)"
-	supplierEmailCode = "(order email)"
-)
-
-func supplierDetail(s *coop.State, supplier record.ID, code string) (order.Article, string) {
-	a := order.Article{Code: code, Name: code}
-	if supplier == (record.ID{}) { // the shelf
-		return a, ""
-	}
-	return a, s.Orders.DetailsOf(supplier, a).Description
 }
 
 func identifyOrder(s *coop.State, id record.ID) view.Item {
@@ -264,19 +218,4 @@ func describeOrderRecord(v *view.View, r *record.Record) *reason.Reason {
 		return reason.New("order/says-credit", title)
 	}
 	return nil
-}
-
-// NextOpening returns when the next order of any of the suppliers' series opens, or zero if each has an open one.
-func NextOpening(v *view.View, suppliers []record.ID) time.Time {
-	var times []time.Time
-	waits := false
-	for o, next := range v.State.Committed.NextOrders(SeriesNow(v)) {
-		if slices.Contains(suppliers, o.Supplier) && next.Opens.After(v.Now) {
-			times, waits = append(times, next.Opens.UTC()), waits || o.Status != order.Open
-		}
-	}
-	if !waits {
-		return time.Time{}
-	}
-	return slices.MinFunc(times, time.Time.Compare)
 }

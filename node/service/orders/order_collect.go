@@ -1,14 +1,8 @@
 package orders
 
 import (
-	"cmp"
-	"regexp"
-	"slices"
-	"strings"
-
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
-	"coop/internal/scale"
 	"coop/node/command"
 	"coop/node/view"
 )
@@ -62,51 +56,4 @@ func (cmd CollectOrder) Ticks(v *view.View, o order.Order) (all []command.Unsign
 		}
 	}
 	return all, nil
-}
-
-var inPounds = regexp.MustCompile(`(?i)^\s*[\d.,]+\s*(lbs?|oz)\s*$`)
-
-// readMeasured parses what a portion of an article measures, and returns grams or millilitres. A bare number is in
-// the [scale.Unit] of its pieces, or else in kilograms.
-func readMeasured(a order.Article, size order.Size, typed string) (int64, error) {
-	if size.N > 0 {
-		typed = scale.Complete(typed, scale.Unit(a.Measure))
-	}
-	switch stated := order.SizeOf(typed); {
-	case a.Weighed():
-		return ReadQuantity(a, typed)
-	case size.N == 0:
-		return 0, reason.New("order/not-weighed", a.Name)
-	case stated.Unit == size.Unit && strings.IndexAny(strings.TrimSpace(typed), "0123456789") == 0:
-		return stated.N, nil
-	case size.Unit == "g":
-		return ReadQuantity(order.Article{Name: a.Name, Per: order.Kilogram}, typed)
-	}
-	n, err := ReadQuantity(order.Article{Per: order.Kilogram}, typed)
-	if err != nil || strings.ContainsAny(typed, "gG") {
-		return 0, reason.New("order/volume", a.Name, typed)
-	}
-	return n, nil
-}
-
-// countMeasuredPieces gives each weight of pieces the number that its owner gets from the delivery.
-func countMeasuredPieces(orders *order.State, b order.DeliverBody, articles []order.Article) error {
-	weights := b.Weights
-	ofPieces := func(w order.Weight) bool { return !articles[w.Article].Weighed() && w.Grams > 0 }
-	if !slices.ContainsFunc(weights, ofPieces) {
-		return nil
-	}
-	b.Weights = nil
-	next, o, err := orders.WithDelivery(b)
-	if err != nil {
-		return err
-	}
-	lots := next.Allocate(o).Lots
-	for i, w := range weights {
-		c, _ := lots[w.Article].ClaimOf(w.Member)
-		if ofPieces(w) {
-			weights[i].Pieces = cmp.Or(c.Quantity, 1)
-		}
-	}
-	return nil
 }

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
-	"coop/internal/parse"
 	"coop/node/command"
 )
 
@@ -197,15 +196,6 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 	applyQuote(&a, c.Net != nil, c.WithTax)
 	completeSizes(&a)
 	return a, cmp.Or(err, a.Check())
-}
-
-// ReadTaxRate parses a percentage and returns it in millionths. An empty text is zero.
-func ReadTaxRate(typed string) (int64, error) {
-	n, ok := parse.Percent(typed)
-	if !ok {
-		return 0, reason.New("order/tax-rate", typed)
-	}
-	return n, nil
 }
 
 // amendRecords spreads changes to an order's articles over as many records as they need.

@@ -1,18 +1,12 @@
 package orders
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 	"time"
 
-	"coop/crdt/coop"
-	"coop/crdt/lazy"
 	"coop/crdt/reason"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/order"
-	"coop/internal/parse"
-	"coop/node/command"
 	"coop/node/service/debts"
 	"coop/node/view"
 )
@@ -67,108 +61,4 @@ func dayToSettle(n int, at time.Time) *reason.Reason { return reason.New("task/s
 func onlySells(v *view.View, o order.Order) bool {
 	front, open := v.State.Sales.Storefront()
 	return open && slices.Contains(front.Suppliers, o.Supplier) && v.State.People.MayBuy(v.Me) && !HasEverOrdered(v)
-}
-
-// AdvanceOrders takes several orders one step further, such as all those of a pickup day. If one step is refused,
-// none is signed. Each step sees its order as it is before the command.
-type AdvanceOrders struct {
-	Close    []CloseOrder   `json:"close,omitempty"`
-	Deliver  []DeliverOrder `json:"deliver,omitempty"`
-	Invoices []EnterInvoice `json:"invoices,omitempty"`
-	Settle   []SettleOrder  `json:"settle,omitempty"`
-}
-
-func (cmd AdvanceOrders) Records(a *command.Author) (all []command.Unsigned, err error) {
-	steps := appendSteps(appendSteps(appendSteps(appendSteps(nil, cmd.Close), cmd.Deliver), cmd.Invoices), cmd.Settle)
-	if len(steps) == 0 {
-		return nil, reason.New("order/nothing-changed")
-	} else if len(steps) > order.MaxActive {
-		return nil, reason.New("order/too-many", order.MaxActive)
-	}
-	for _, step := range steps {
-		more, err := a.GatedRecords(step)
-		all = append(all, more...)
-		if err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
-}
-
-func appendSteps[W command.Command](all []command.Command, more []W) []command.Command {
-	for _, cmd := range more {
-		all = append(all, cmd)
-	}
-	return all
-}
-
-// datedTitle ends the title of a repeating order with its pickup day or else its closing day, in place of any other
-// day. Its series is then continued that way; see [coop/crdt/coop.Acts.NextOrder].
-func datedTitle(a *command.Author, title string, closes, pickup int64) string {
-	base := title
-	if at := strings.LastIndex(title, ", "); at > 0 {
-		if _, err := parse.Day(title[at+2:]); err == nil {
-			base = title[:at]
-		}
-	}
-	at := cmp.Or(pickup, closes)
-	dated := base + ", " + time.UnixMilli(at).In(SeriesNow(a.View).Location()).Format(time.DateOnly)
-	if title == "" || at == 0 || len(dated) > order.MaxTitleLen {
-		return title
-	}
-	return dated
-}
-
-// WithSize returns the title of some goods with their size, unless it has that already.
-func WithSize(title, size string) string {
-	if strings.Contains(" "+strings.NewReplacer("(", " ", ")", " ").Replace(title)+" ", " "+size+" ") || size == "" {
-		return title
-	}
-	return title + " (" + size + ")"
-}
-
-// titleDate matches the date with which Coop ends an order's title.
-var titleDate = lazy.Regexp(`, (\d{4}-\d\d-\d\d|\d\d?\.? \pL{3,4}\.?|\pL{3} \d\d?)$`)
-
-// titleWeekday matches a title that tells days apart, and not places.
-var titleWeekday = lazy.Regexp(`(?i)(mon|tues|wednes|thurs|fri|satur|sun)day|(mon|diens|donners|frei|sams|sonn)tag|` +
-	`mittwoch|lunes|martes|miércoles|jueves|viernes|sábado|domingo`)
-
-// PickupPlace returns the title of an order of the co-op's own goods if it has a comma, as an address does, or if
-// another offers them for the same day, or under another title that names no day. Otherwise it returns "".
-// The place is also named while the other is cancelled or has a break, so that nobody orders to the wrong one.
-// A supplier's order has a place only beside another with a different title for the same day.
-func PickupPlace(a *coop.Acts, o order.Order) string {
-	const maxOlder = 100 // bounds the search
-	plan := a.Orders.PlanOf(o.ID)
-	if plan.Pickup == 0 {
-		return ""
-	}
-	own, title := a.Orders.SellsOwn(o), titleDate().ReplaceAllString(o.Title, "")
-	if own && strings.Contains(title, ", ") {
-		return title
-	}
-	supplier, _ := a.Orders.Suppliers.Get(o.Supplier)
-	mayBePlace := title != supplier.Name && !titleWeekday().MatchString(title)
-	local := view.ZoneOf(a.People)
-	day := func(p order.Plan) bank.Day { return bank.DayOf(time.UnixMilli(p.Pickup).In(local)) }
-	for other := range a.Orders.Latest() {
-		if other.Number+maxOlder < o.Number {
-			break
-		}
-		p := a.Orders.PlanOf(other.ID)
-		if other.ID == o.ID || other.Supplier != o.Supplier || !slices.Equal(p.Categories, plan.Categories) {
-			continue
-		}
-		otherTitle := titleDate().ReplaceAllString(other.Title, "") != title
-		if !own && (!otherTitle || day(p) != day(plan)) { // buyers title a supplier's orders as they like
-			continue
-		}
-		weekly := p.Pickup != 0 && (day(p)-day(plan))%7 == 0 && other.Series != o.Series && other.Series != ""
-		elsewhere := mayBePlace && p.Pickup != 0 && otherTitle
-		if weekly || elsewhere || (day(p) == day(plan) && (other.Status != order.Cancelled || other.Title != o.Title)) {
-			return title
-		}
-	}
-	return ""
 }

@@ -3,6 +3,7 @@ package orders
 import (
 	"cmp"
 	"iter"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/internal/parse"
+	"coop/internal/scale"
 	"coop/node/command"
 	"coop/node/format/pricelist"
 	"coop/node/view"
@@ -52,6 +54,31 @@ func ReadQuantity(a order.Article, typed string) (n int64, err error) {
 	return n, nil
 }
 
+var inPounds = regexp.MustCompile(`(?i)^\s*[\d.,]+\s*(lbs?|oz)\s*$`)
+
+// readMeasured parses what a portion of an article measures, and returns grams or millilitres. A bare number is in
+// the [scale.Unit] of its pieces, or else in kilograms.
+func readMeasured(a order.Article, size order.Size, typed string) (int64, error) {
+	if size.N > 0 {
+		typed = scale.Complete(typed, scale.Unit(a.Measure))
+	}
+	switch stated := order.SizeOf(typed); {
+	case a.Weighed():
+		return ReadQuantity(a, typed)
+	case size.N == 0:
+		return 0, reason.New("order/not-weighed", a.Name)
+	case stated.Unit == size.Unit && strings.IndexAny(strings.TrimSpace(typed), "0123456789") == 0:
+		return stated.N, nil
+	case size.Unit == "g":
+		return ReadQuantity(order.Article{Name: a.Name, Per: order.Kilogram}, typed)
+	}
+	n, err := ReadQuantity(order.Article{Per: order.Kilogram}, typed)
+	if err != nil || strings.ContainsAny(typed, "gG") {
+		return 0, reason.New("order/volume", a.Name, typed)
+	}
+	return n, nil
+}
+
 // readArticlePrice parses a price of an article, or returns otherwise if typed is empty.
 func readArticlePrice(s *coop.State, a order.Article, typed, unit string, otherwise int64) (int64, error) {
 	if strings.TrimSpace(typed) == "" {
@@ -69,6 +96,15 @@ func readMarkup(typed string) (int64, error) {
 	n, ok := parse.Percent(typed)
 	if !ok {
 		return 0, reason.New("order/markup", typed)
+	}
+	return n, nil
+}
+
+// ReadTaxRate parses a percentage and returns it in millionths. An empty text is zero.
+func ReadTaxRate(typed string) (int64, error) {
+	n, ok := parse.Percent(typed)
+	if !ok {
+		return 0, reason.New("order/tax-rate", typed)
 	}
 	return n, nil
 }

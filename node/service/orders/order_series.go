@@ -11,7 +11,6 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
-	"coop/node/service/debts"
 	"coop/node/view"
 )
 
@@ -73,53 +72,6 @@ func basketOwner(s *coop.State, o order.Order, m member.Member) record.ID {
 		return m.ID
 	}
 	return owner
-}
-
-// Empties are containers from one order whose deposit a member has not got back.
-type Empties struct {
-	Order   order.Order
-	Article order.Article
-	Item    order.Item
-	Owner   record.ID // whose receipt has the item
-}
-
-// Left returns the number of containers.
-func (e Empties) Left() int64 { return e.Item.EmptiesLeft() }
-
-// Return returns the item after count containers have come back.
-func (e Empties) Return(s *coop.State, count int64) (order.Item, error) {
-	return refundItem(s, order.Key{In: e.Order.ID, Of: e.Owner}, e.Item, e.Article, count, true)
-}
-
-// refundItem is [order.State.Refund] in the state s.
-func refundItem(
-	s *coop.State, receipt order.Key, item order.Item, a order.Article, count int64, empties bool,
-) (order.Item, error) {
-	return s.Orders.Refund(order.Env{People: s.People, Allowances: &s.Allowances}, receipt, item, a, count, empties)
-}
-
-// EmptiesOf returns a member's empties from the latest settled orders, the oldest first.
-func EmptiesOf(v *view.View, who record.ID) (all []Empties) {
-	m, _ := v.State.People.Members.Get(who)
-	for o := range debts.RecentOrders(v) {
-		owner := basketOwner(v.State, o, m)
-		receipt := v.State.Orders.Receipt(o.ID, owner)
-		if len(receipt) == 0 {
-			continue
-		}
-		for _, sold := range v.State.Orders.Sold(o.ID) {
-			i := slices.IndexFunc(receipt, func(item order.Item) bool { return item.Article == sold.Number })
-			if i < 0 {
-				continue
-			}
-			e := Empties{o, sold.Article(), receipt[i], owner}
-			if _, err := e.Return(v.State, 1); err == nil && e.Left() > 0 {
-				all = append(all, e)
-			}
-		}
-	}
-	slices.Reverse(all)
-	return all
 }
 
 func describeSeriesRecord(v *view.View, r *record.Record) *reason.Reason {

@@ -8,11 +8,9 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
-	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/command"
-	"coop/node/view"
 )
 
 // readSchedule parses a number of weeks, "month" or "month-end". The last two keep the weekday of the deadline.
@@ -70,81 +68,46 @@ func (cmd PauseStanding) Records(a *command.Author) ([]command.Unsigned, error) 
 	return all, nil
 }
 
-// ReturnEmpties refunds the deposit of containers that a member brings back, whichever orders they came from.
-type ReturnEmpties struct {
-	Who   string        `json:"who"`
-	Lines []EnteredLine `json:"lines"` // each names its article by code or by name
+// SkipOrderDates makes a repeating order leave out the dates whose pickup, or else whose deadline, is in a range of
+// days. It does not cancel an order that is already open.
+type SkipOrderDates struct {
+	Order string `json:"order"`          // any order of the series
+	First string `json:"first"`          // a day such as 2030-12-24
+	Last  string `json:"last,omitempty"` // by default the first
+	Undo  bool   `json:"undo,omitempty"` // remove the breaks that have one of these days instead
 }
 
-func (cmd ReturnEmpties) Records(a *command.Author) (all []command.Unsigned, err error) {
-	who, err := view.FindMember(a.State, cmd.Who)
-	if err := cmp.Or(checkBuyer(a), err); err != nil {
+func (cmd SkipOrderDates) Records(a *command.Author) ([]command.Unsigned, error) {
+	o, err := editableOrder(a, cmd.Order)
+	first, badFirst := parse.Day(cmd.First)
+	last, badLast := parse.Day(cmp.Or(strings.TrimSpace(cmd.Last), cmd.First))
+	invalid := reason.New("order/break", cmp.Or(cmd.Last, cmd.First))
+	badDays := cmp.Or(parse.Or(badFirst, reason.New("order/break", cmd.First)), parse.Or(badLast, invalid))
+	if err := cmp.Or(err, badDays); err != nil {
 		return nil, err
 	}
-	out, fromShelf := EmptiesOf(a.View, who.ID), ShelfEmptiesOf(a.View, who.ID)
-	for _, l := range cmd.Lines {
-		typed := text.Line(l.Code)
-		count, err := ReadQuantity(order.Article{Name: typed, Per: 1}, l.Count)
-		if err != nil {
-			return nil, err
-		}
-		left := count
-		isMeant, err := emptiesMeant(out, typed, count)
-		if err != nil {
-			return nil, err
-		}
-		for i, e := range out {
-			n := min(left, e.Left())
-			if n == 0 || !isMeant(e.Article) {
-				continue
-			}
-			all = append(all, command.FieldRecord(order.KindCredit, order.CreditBody{
-				Order: e.Order.ID, Article: e.Item.Article, Code: e.Article.Code, Member: e.Owner, Count: n,
-				Empties: true, Refunded: e.Item.Refunded,
-			})...)
-			if out[i].Item, err = e.Return(a.State, n); err != nil {
-				return nil, err
-			}
-			left -= n
-		}
-		for i, e := range fromShelf {
-			if n := min(left, e.Refund.Empties); n > 0 && isMeant(e.Article) {
-				rest := &fromShelf[i].Refund
-				e.Refund.Empties, rest.Empties, rest.Returned, left = n, rest.Empties-n, rest.Returned+n, left-n
-				all = append(all, command.FieldRecord(shelf.KindRefund, e.Refund)...)
-			}
-		}
-		if left > 0 {
-			return nil, reason.New("order/empties-count", who.ID, count-left, typed)
-		}
+	o = a.State.Orders.LatestOf(o)
+	days := order.Break{First: first.Format(time.DateOnly), Last: last.Format(time.DateOnly)}
+	before := ComingBreaks(a.View, o)
+	after := slices.DeleteFunc(slices.Clone(before), func(b order.Break) bool {
+		return cmd.Undo && b.First <= days.Last && days.First <= b.Last
+	})
+	if !cmd.Undo && !slices.Contains(after, days) {
+		after = append(after, days)
 	}
-	if all == nil {
+	switch {
+	case !a.State.Orders.PlanOf(o.ID).Repeat:
+		return nil, reason.New("order/no-repeat", o.Title)
+	case days.Last < a.Today().String():
+		return nil, invalid
+	case len(after) == len(before):
 		return nil, reason.New("order/nothing-changed")
 	}
-	return all, nil
-}
-
-// emptiesMeant returns a test for the articles with a name or a code. Suppliers can share a code, so names go first if
-// they have that many containers. It fails only if the refund would depend on an arbitrary choice.
-func emptiesMeant(all []Empties, typed string, count int64) (func(order.Article) bool, error) {
-	named := func(x order.Article) bool { return text.Same(x.Name, typed) }
-	either := func(x order.Article) bool { return named(x) || text.Same(x.Code, typed) }
-	all = slices.DeleteFunc(slices.Clone(all), func(e Empties) bool { return e.Left() == 0 || !either(e.Article) })
-	var byName, total int64
-	for _, e := range all {
-		total += e.Left()
-		if named(e.Article) {
-			byName += e.Left()
-		}
+	var list []string
+	for _, b := range after {
+		list = append(list, b.String())
 	}
-	if byName >= count {
-		return named, nil
-	}
-	for _, e := range all {
-		if first := all[0]; e.Order.Supplier != first.Order.Supplier && e.Article.Deposit != first.Article.Deposit &&
-			!text.Same(e.Article.Name, first.Article.Name) && count < total {
-			return nil, reason.New("order/empties-code", typed, first.Article.Name, e.Article.Name)
-		}
-	}
-	return either, nil
+	slices.Sort(list)
+	return command.FieldRecord(order.KindEdit,
+		order.EditBody{Order: o.ID, Changed: order.TermBreaks, Breaks: strings.Join(list, " ")}), nil
 }

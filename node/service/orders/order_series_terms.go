@@ -5,17 +5,14 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 	"unicode"
 
 	"coop/crdt/coop"
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
-	"coop/internal/parse"
 	"coop/node/command"
 	"coop/node/format/pricelist"
 	"coop/node/view"
@@ -120,50 +117,6 @@ func offerCategories(s *coop.State, o order.Order, categories []string) ([]comma
 		}
 	}
 	return amendRecords(o, put, withdraw), nil
-}
-
-// SkipOrderDates makes a repeating order leave out the dates whose pickup, or else whose deadline, is in a range of
-// days. It does not cancel an order that is already open.
-type SkipOrderDates struct {
-	Order string `json:"order"`          // any order of the series
-	First string `json:"first"`          // a day such as 2030-12-24
-	Last  string `json:"last,omitempty"` // by default the first
-	Undo  bool   `json:"undo,omitempty"` // remove the breaks that have one of these days instead
-}
-
-func (cmd SkipOrderDates) Records(a *command.Author) ([]command.Unsigned, error) {
-	o, err := editableOrder(a, cmd.Order)
-	first, badFirst := parse.Day(cmd.First)
-	last, badLast := parse.Day(cmp.Or(strings.TrimSpace(cmd.Last), cmd.First))
-	invalid := reason.New("order/break", cmp.Or(cmd.Last, cmd.First))
-	badDays := cmp.Or(parse.Or(badFirst, reason.New("order/break", cmd.First)), parse.Or(badLast, invalid))
-	if err := cmp.Or(err, badDays); err != nil {
-		return nil, err
-	}
-	o = a.State.Orders.LatestOf(o)
-	days := order.Break{First: first.Format(time.DateOnly), Last: last.Format(time.DateOnly)}
-	before := ComingBreaks(a.View, o)
-	after := slices.DeleteFunc(slices.Clone(before), func(b order.Break) bool {
-		return cmd.Undo && b.First <= days.Last && days.First <= b.Last
-	})
-	if !cmd.Undo && !slices.Contains(after, days) {
-		after = append(after, days)
-	}
-	switch {
-	case !a.State.Orders.PlanOf(o.ID).Repeat:
-		return nil, reason.New("order/no-repeat", o.Title)
-	case days.Last < a.Today().String():
-		return nil, invalid
-	case len(after) == len(before):
-		return nil, reason.New("order/nothing-changed")
-	}
-	var list []string
-	for _, b := range after {
-		list = append(list, b.String())
-	}
-	slices.Sort(list)
-	return command.FieldRecord(order.KindEdit,
-		order.EditBody{Order: o.ID, Changed: order.TermBreaks, Breaks: strings.Join(list, " ")}), nil
 }
 
 // endSeries returns the records that stop a repeating order, and cancel the open orders that continue it.

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/rules/order"
-	"coop/crdt/text"
 	"coop/node/command"
 	"coop/node/format/pricelist"
 	"coop/node/view"
@@ -105,27 +104,6 @@ func supplierToEdit(a *command.Author, typed string) (order.Supplier, error) {
 		return order.Supplier{}, err
 	}
 	return FindSupplier(a.View, typed)
-}
-
-// FindInCatalogue returns the article that has a code, or else the only one that has it as its name.
-func FindInCatalogue(s *coop.State, supplier order.Supplier, typed string) (found order.Article, err error) {
-	typed = text.Line(typed)
-	if a, ok := s.Orders.CatalogueArticle(supplier.ID, typed); ok {
-		return a, nil
-	}
-	var codes []string
-	for a := range s.Orders.Catalogue(supplier.ID) {
-		if text.Same(a.Name, typed) {
-			found, codes = a, append(codes, a.Code)
-		}
-	}
-	switch {
-	case len(codes) == 0:
-		return found, reason.New("supplier/no-article", supplier.Name, typed)
-	case len(codes) > 1:
-		return found, reason.New("supplier/several-articles", typed, codes[:min(len(codes), 10)])
-	}
-	return found, nil
 }
 
 // save returns the record that stores before with the fields applied. before has no code if the article is new.

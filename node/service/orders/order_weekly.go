@@ -63,6 +63,21 @@ func OrderDates(v *view.View) (all []OrderDate) {
 	return all
 }
 
+// NextOpening returns when the next order of any of the suppliers' series opens, or zero if each has an open one.
+func NextOpening(v *view.View, suppliers []record.ID) time.Time {
+	var times []time.Time
+	waits := false
+	for o, next := range v.State.Committed.NextOrders(SeriesNow(v)) {
+		if slices.Contains(suppliers, o.Supplier) && next.Opens.After(v.Now) {
+			times, waits = append(times, next.Opens.UTC()), waits || o.Status != order.Open
+		}
+	}
+	if !waits {
+		return time.Time{}
+	}
+	return slices.MinFunc(times, time.Time.Compare)
+}
+
 // RemindOfOrders calls remind for each coming deadline and each of the user's pickups, with the time from which the
 // reminder is shown.
 func RemindOfOrders(v *view.View, remind func(from time.Time, n view.Notification)) {

@@ -173,35 +173,6 @@ func checkPickupOrder(closes, pickup int64) error {
 	return nil
 }
 
-// ReopenOrder lets members change their baskets in a closed order again.
-type ReopenOrder struct {
-	Order string `json:"order"`
-	// the new closing time; by default the old one, or none if that has passed
-	Closes string `json:"closes,omitempty"`
-}
-
-func (cmd ReopenOrder) Records(a *command.Author) ([]command.Unsigned, error) {
-	o, err := editableOrder(a, cmd.Order)
-	if err != nil {
-		return nil, err
-	}
-	if o.Status == order.Open {
-		return nil, reason.New("order/open-already", o.Title)
-	}
-	b := order.EditBody{Order: o.ID, Reopen: true}
-	b.ClosesAt, err = readClosingTime(cmd.Closes, a.Now)
-	if b.ClosesAt != 0 || (o.ClosesAt != 0 && o.ClosesAt <= a.Now.UnixMilli()) {
-		b.Changed = order.TermClosesAt
-	}
-	if err == nil && o.Status == order.Closed {
-		err = checkPickupOrder(b.ClosesAt, a.State.Orders.PlanOf(o.ID).Pickup)
-	}
-	if err != nil || o.Status != order.Closed {
-		return command.FieldRecord(order.KindEdit, b), err
-	}
-	return append(command.FieldRecord(order.KindEdit, b), catchUp(a.View, o)...), nil
-}
-
 // OpenNextOrder continues a repeating order now, whether or not the next one is due.
 type OpenNextOrder struct {
 	Order string `json:"order"` // the order to continue

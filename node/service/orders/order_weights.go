@@ -1,6 +1,7 @@
 package orders
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/reason"
@@ -140,6 +141,28 @@ func checkCounted(
 	for _, lot := range next.Demand(o).Lots {
 		if stated := arrivals[lot.Number].Quantity; counted[lot.Number] && lot.Delivered > stated {
 			return reason.New("order/overweight", lot.Name, lot.Delivered, stated)
+		}
+	}
+	return nil
+}
+
+// countMeasuredPieces gives each weight of pieces the number that its owner gets from the delivery.
+func countMeasuredPieces(orders *order.State, b order.DeliverBody, articles []order.Article) error {
+	weights := b.Weights
+	ofPieces := func(w order.Weight) bool { return !articles[w.Article].Weighed() && w.Grams > 0 }
+	if !slices.ContainsFunc(weights, ofPieces) {
+		return nil
+	}
+	b.Weights = nil
+	next, o, err := orders.WithDelivery(b)
+	if err != nil {
+		return err
+	}
+	lots := next.Allocate(o).Lots
+	for i, w := range weights {
+		c, _ := lots[w.Article].ClaimOf(w.Member)
+		if ofPieces(w) {
+			weights[i].Pieces = cmp.Or(c.Quantity, 1)
 		}
 	}
 	return nil

@@ -41,6 +41,26 @@ func scanPurpose(_ *command.Author, name, text string, values command.Values) (s
 	return "", nil
 }
 
+// anyRecipient is typed in place of a name for a budget from which slips can pay anyone.
+const anyRecipient = "anyone"
+
+// RecipientField is whom a budget pays.
+func RecipientField() command.Field {
+	person := command.PersonField(command.TraderStatuses).Labelled(reason.New("form/recipient"))
+	f := person
+	f.Choices = func(v *view.View) []command.Choice {
+		return append(person.Choices(v), command.Choice{Value: anyRecipient, Label: reason.New("form/any-recipient")})
+	}
+	f.Read = func(a *command.Author, v command.Values, e *proposal.Effect) error {
+		err := person.Read(a, v, e)
+		if err != nil && strings.EqualFold(v.Get("who"), anyRecipient) {
+			return nil
+		}
+		return err
+	}
+	return f
+}
+
 // PurposeField says what a budget is for.
 func PurposeField() command.Field {
 	return command.Field{

@@ -104,6 +104,20 @@ func FindFund(s *coop.State, typed string) (record.ID, error) {
 	return record.ID{}, reason.New("fund/several", typed)
 }
 
+// FundOrTreasury returns the ID with which a body names a fund. It is zero for the treasury.
+func FundOrTreasury(a *command.Author, typed string) (id record.ID, err error) {
+	if typed == "" {
+		return id, nil
+	}
+	if o, ok := view.FindOwner(a.State, typed, ledger.OwnerFund); ok {
+		return o.ID, nil
+	}
+	if treasury, err := view.FindAccount(a.State, typed); err != nil || treasury != a.State.People.Coop {
+		return id, reason.New("levy/no-fund", typed)
+	}
+	return id, nil
+}
+
 // FindRound returns the budget round with an ID prefix, or the latest one with that title.
 func FindRound(s *coop.State, typed string) (fund.Round, error) {
 	for r := range s.Funds.AllRounds() {
@@ -278,18 +292,4 @@ func readBillCancellation(r *view.Notifier, n view.Notification, cancel *record.
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 		r.Notify(n, view.WhyTreasurer, id, reason.New("news/bill-cancelled", n.By, sum, p.From, p.Note))
 	}
-}
-
-// FundOrTreasury returns the ID with which a body names a fund. It is zero for the treasury.
-func FundOrTreasury(a *command.Author, typed string) (id record.ID, err error) {
-	if typed == "" {
-		return id, nil
-	}
-	if o, ok := view.FindOwner(a.State, typed, ledger.OwnerFund); ok {
-		return o.ID, nil
-	}
-	if treasury, err := view.FindAccount(a.State, typed); err != nil || treasury != a.State.People.Coop {
-		return id, reason.New("levy/no-fund", typed)
-	}
-	return id, nil
 }

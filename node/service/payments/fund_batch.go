@@ -149,18 +149,6 @@ func WithoutTotal(s *coop.State, rows []BatchRow) []BatchRow {
 	return rows
 }
 
-// TableWarnings returns what was guessed about the bill's file.
-func (cmd SendBill) TableWarnings() []*reason.Reason {
-	t, _ := cmd.read(BillColumns) // Body reports the error
-	return t.Warnings
-}
-
-// TableWarnings returns what was guessed about the entry's file.
-func (cmd ProposeJournal) TableWarnings() []*reason.Reason {
-	t, _ := cmd.read(journalColumns) // Body reports the error
-	return t.Warnings
-}
-
 // EachRow calls read for every row, and returns the errors together, each with its row's number.
 func EachRow(rows []BatchRow, read func(BatchRow) error) error {
 	var wrong []error

@@ -87,6 +87,12 @@ func (cmd SendBill) Body(v *view.View) (b fund.BillBody, err error) {
 	return b, err
 }
 
+// TableWarnings returns what was guessed about the bill's file.
+func (cmd SendBill) TableWarnings() []*reason.Reason {
+	t, _ := cmd.read(BillColumns) // Body reports the error
+	return t.Warnings
+}
+
 // readBooking sets the day and the category of b.
 func (cmd SendBill) readBooking(a *command.Author, b *fund.BillBody) error {
 	if strings.TrimSpace(cmd.Day) != "" {

@@ -73,6 +73,12 @@ func (cmd ProposeJournal) Body(v *view.View) (b fund.JournalBody, err error) {
 	return b, err
 }
 
+// TableWarnings returns what was guessed about the entry's file.
+func (cmd ProposeJournal) TableWarnings() []*reason.Reason {
+	t, _ := cmd.read(journalColumns) // Body reports the error
+	return t.Warnings
+}
+
 // Doubts warns if w takes money from suspense, whose bank entry could then be assigned a second time.
 func (cmd ProposeJournal) Doubts(v *view.View) []*reason.Reason {
 	b, _ := cmd.Body(v)

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
+	"coop/node/command"
 	"coop/node/service/peers"
 	"coop/node/view"
 )
@@ -23,6 +24,14 @@ func Offline(v *view.View, unit string, amount int64) error {
 		return reason.New("payment/offline", err, lack)
 	}
 	return nil
+}
+
+// CheckOffline applies the offline limit to an amount that the user newly commits to.
+func CheckOffline(a *command.Author, unit string, amount int64) error {
+	if amount <= 0 {
+		return nil
+	}
+	return Offline(a.View, unit, amount)
 }
 
 // CanPay returns how much an account's owner can pay now, in minor units. For the user it also applies the offline

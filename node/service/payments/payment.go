@@ -1,12 +1,9 @@
 package payments
 
 import (
-	"bytes"
 	"cmp"
-	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
@@ -16,11 +13,21 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
-	"coop/crdt/rules/proposal"
-	"coop/crdt/text"
 	"coop/node/reminder"
 	"coop/node/view"
 )
+
+const TaskConfirm view.TaskKind = "confirm" // answer a payment or a payment request
+
+// PaymentSubject is the [view.Subject] of payments and payment requests.
+var PaymentSubject = view.Subject{
+	Tasks: []view.TaskSource{
+		{Kind: TaskConfirm, Find: confirmTasks, BeforeUpgrade: true, ForAccount: true, Awaited: true},
+	},
+	Kinds:          []view.ItemKind{{Name: "payment", Reminders: reminder.Money}},
+	DescribeRecord: describeMoney,
+	NotifyOfOthers: notifyOfPayment,
+}
 
 // IsUnusedLink reports whether id is that of a guest who had no payments before becoming a member's first device.
 func IsUnusedLink(v *view.View, id record.ID) bool {
@@ -60,6 +67,40 @@ func PaymentOfRecord(v *view.View, act record.ID) (ledger.Payment, bool) {
 	return v.State.Ledger.Payments.Get(answer.ID)
 }
 
+// PaymentPurpose returns the purpose of the budget line from which the treasury made a payment, or "" for any other
+// payment.
+func PaymentPurpose(v *view.View, p ledger.Payment) string {
+	if key, ok := BudgetLineOf(v, p); ok {
+		return v.BudgetPurpose(key)
+	}
+	return ""
+}
+
+// BudgetLineOf returns the budget line from which a payment was made.
+func BudgetLineOf(v *view.View, p ledger.Payment) (key ledger.BudgetKey, ok bool) {
+	if p.From != v.State.People.Coop {
+		return key, false
+	}
+	h := v.Coop.History()
+	ref, held := h.Find(p.ID)
+	if held && h.At(ref).Kind == ledger.KindDated && p.Reverses == (record.ID{}) {
+		var body ledger.DatedBody
+		err := record.UnmarshalFields(v.Load(ref).Body, &body, v.State.People.Rules)
+		return ledger.BudgetKey{Proposal: p.For, Line: body.Budget - 1}, err == nil
+	}
+	if !held || h.At(ref).Kind != ledger.KindInstalment {
+		return key, false
+	}
+	key.Proposal = p.For
+	if !v.State.Ledger.Budgets.Has(ledger.BudgetKey{Proposal: p.For, Line: 1}) {
+		return key, true // the only line, so the record need not be read from disk
+	}
+	var body ledger.InstalmentBody
+	err := record.Unmarshal(v.Load(ref).Body, &body)
+	key.Line = body.Line
+	return key, err == nil
+}
+
 // PeriodAwaitingWitness returns the period that a record ends, and whether it stays open for lack of a witness.
 func PeriodAwaitingWitness(v *view.View, act record.ID) (period.PeriodNumber, bool) {
 	ref, held := v.Coop.History().Find(act)
@@ -72,58 +113,6 @@ func PeriodAwaitingWitness(v *view.View, act record.ID) (period.PeriodNumber, bo
 	}
 	open, ok := v.State.Books.Open(v.State.People)
 	return end.Period, ok && open.Number == end.Period && v.State.BooksEnv().NeedsWitness(open)
-}
-
-const (
-	// duplicateWindow is how long a completed payment counts as recent.
-	duplicateWindow = 24 * time.Hour
-
-	// maxDuplicateScan bounds how many of the co-op's latest payments are compared.
-	maxDuplicateScan = 2000
-)
-
-// duplicatePayment returns the latest payment or request that equals p in direction, accounts, unit and amount, and
-// that is either unanswered or was completed in the last 24 hours. Notes are ignored, because someone who repeats a
-// payment by mistake may word it differently.
-func duplicatePayment(v *view.View, p ledger.Payment) (found ledger.Payment, ok bool) {
-	return DuplicatePaymentOn(v, p, v.Today())
-}
-
-// DuplicatePaymentOn is like [duplicatePayment] for a payment of some day. One that states another day differs.
-func DuplicatePaymentOn(v *view.View, p ledger.Payment, day bank.Day) (found ledger.Payment, ok bool) {
-	same := func(o ledger.Payment) bool {
-		return o.Asked == p.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount &&
-			cmp.Or(bank.Day(v.State.Ledger.StatedDay(o)), day) == day
-	}
-	for _, o := range v.State.Ledger.Pending(initiator(p)) {
-		if same(o) && (!ok || o.Number > found.Number) {
-			found, ok = o, true
-		}
-	}
-	for o := range view.FirstOf(v.State.Ledger.Latest(math.MaxUint64), maxDuplicateScan) {
-		if ok && o.Number <= found.Number {
-			break
-		}
-		if same(o) && o.Status == ledger.StatusAccepted && v.Now.Sub(time.UnixMilli(o.Time)) < duplicateWindow {
-			return o, true
-		}
-	}
-	return found, ok
-}
-
-// DuplicateProposal returns an open proposal with the same effects, or nil. Proposals without effects are compared
-// by title instead.
-func DuplicateProposal(v *view.View, title string, effects []proposal.Effect) *proposal.Proposal {
-	encoded := record.Marshal(effects)
-	for _, p := range v.OpenProposals() {
-		switch {
-		case len(p.Effects) != len(effects):
-		case len(effects) == 0 && title != "" && text.Same(p.Title, text.Line(title)),
-			len(effects) > 0 && bytes.Equal(record.Marshal(p.Effects), encoded):
-			return p
-		}
-	}
-	return nil
 }
 
 func describeMoney(_ *view.View, r *record.Record) *reason.Reason {
@@ -236,18 +225,6 @@ func notifyOfAnswer(r *view.Notifier, n view.Notification, ref history.Ref) {
 	case p.Status == ledger.StatusDeclined:
 		r.Notify(n, view.WhyAccount, p.ID, reason.New("news/declined", n.By, sum))
 	}
-}
-
-const TaskConfirm view.TaskKind = "confirm" // answer a payment or a payment request
-
-// PaymentSubject is the [view.Subject] of payments and payment requests.
-var PaymentSubject = view.Subject{
-	Tasks: []view.TaskSource{
-		{Kind: TaskConfirm, Find: confirmTasks, BeforeUpgrade: true, ForAccount: true, Awaited: true},
-	},
-	Kinds:          []view.ItemKind{{Name: "payment", Reminders: reminder.Money}},
-	DescribeRecord: describeMoney,
-	NotifyOfOthers: notifyOfPayment,
 }
 
 // AwaitingAnswer returns the payments that the user has to accept and the requests that the user is asked to pay.

@@ -2,14 +2,11 @@ package payments
 
 import (
 	"cmp"
-	"strings"
 
 	"coop/crdt/amount"
-	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/command"
@@ -18,36 +15,6 @@ import (
 	"coop/node/service/messages"
 	"coop/node/view"
 )
-
-// RoundTime returns the nearest amount of u for a time such as "20 min", which no decimal
-// number of hours holds exactly. ok is false for any other input, and if u has fewer than
-// two decimals, because the result would then not read back as the same minutes.
-func RoundTime(typed string, u member.Unit) (n int64, ok bool) {
-	nearest, ok := parse.NearestTime(typed, u.Code, int(u.Scale))
-	if !ok || u.Scale < 2 {
-		return 0, false
-	}
-	n, err := ledger.ParseAmount(nearest, u)
-	return n, err == nil
-}
-
-// ReadPaymentAmount is like [command.ReadAmount], but also accepts the times that [RoundTime]
-// rounds. The caller must tell the user of that rounding.
-func ReadPaymentAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
-	u, n, err = command.ReadAmount(s, typed, code)
-	if nearest, ok := RoundTime(typed, u); ok {
-		return u, nearest, nil
-	}
-	return u, n, err
-}
-
-// readPositivePayment is like [ReadPaymentAmount] but refuses zero.
-func readPositivePayment(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
-	if u, n, err = ReadPaymentAmount(s, typed, code); n == 0 {
-		return command.ReadPositiveAmount(s, typed, code) // for its error
-	}
-	return u, n, err
-}
 
 // payment holds the resolved fields that [Pay] and [Request] share.
 type payment struct {
@@ -284,53 +251,4 @@ func checkOverdraft(a *command.Author, code string, n int64) error {
 	}
 	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: code} }
 	return reason.New("treasury/overdrawn", in(has), in(n), in(has-n))
-}
-
-// CheckOffline applies the offline limit to an amount that the user newly commits to.
-func CheckOffline(a *command.Author, unit string, amount int64) error {
-	if amount <= 0 {
-		return nil
-	}
-	return Offline(a.View, unit, amount)
-}
-
-// toAddress is [Pay.Records] for a payee in another co-op.
-func (cmd Pay) toAddress(a *command.Author) ([]command.Unsigned, error) {
-	if cmd.For == view.Gift { // the payment's subject holds the address
-		cmd.Note = parse.MarkGiftNote("Gift", cmd.Note)
-	}
-	p, err := readAddressed(a, cmd.Who, cmd.Amount, cmd.Unit)
-	if err == nil {
-		err = Offline(a.View, p.unit,
-			costOf(a, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount}))
-	}
-	switch {
-	case err != nil:
-		return nil, err
-	case strings.TrimSpace(cmd.Message) != "":
-		return nil, reason.New("outside/private-note")
-	case a.State.People.IsNetwork():
-		return payByHand(a, p)
-	case cmd.Day != "":
-		return datePayment(a, p, a.Me.ID, p.who, cmd.Note, cmd.Day)
-	}
-	return command.SingleRecord(ledger.KindTransfer, ledger.TransferBody{
-		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(cmd.Note), For: p.about,
-	}), nil
-}
-
-// sendBack is [Reverse.Records] for a payment from another co-op, whose return address is at.
-func (cmd Reverse) sendBack(a *command.Author, p ledger.Payment, at outside.Address) ([]command.Unsigned, error) {
-	returns := outside.FindReturns(&a.State.Acts)
-	left := returns.Left(&a.State.Acts, p)
-	if _, isReturn := returns.Of[p.ID]; isReturn || left <= 0 {
-		return nil, reason.New("outside/sent-back")
-	}
-	unit, _ := a.State.People.Unit(p.Unit)
-	typed := cmp.Or(cmd.Amount, ledger.FormatAmount(left, unit))
-	if _, n, err := readPositivePayment(a.State, typed, p.Unit); err == nil && n > left {
-		return nil, reason.New("outside/send-back-less", reason.Amount{N: left, Unit: p.Unit})
-	}
-	address := outside.Peers(&a.State.Acts).Format(at)
-	return Pay{Who: address, Amount: typed, Unit: p.Unit, Note: cmd.Note, Message: cmd.Message}.toAddress(a)
 }

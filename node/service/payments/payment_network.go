@@ -8,6 +8,8 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/network"
+	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/command"
 	"coop/node/outside"
 	"coop/node/view"
@@ -59,4 +61,45 @@ func payByHand(a *command.Author, p payment) ([]command.Unsigned, error) {
 		err = outside.Explain(o.Refusal)
 	}
 	return all, err
+}
+
+// toAddress is [Pay.Records] for a payee in another co-op.
+func (cmd Pay) toAddress(a *command.Author) ([]command.Unsigned, error) {
+	if cmd.For == view.Gift { // the payment's subject holds the address
+		cmd.Note = parse.MarkGiftNote("Gift", cmd.Note)
+	}
+	p, err := readAddressed(a, cmd.Who, cmd.Amount, cmd.Unit)
+	if err == nil {
+		err = Offline(a.View, p.unit,
+			costOf(a, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount}))
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case strings.TrimSpace(cmd.Message) != "":
+		return nil, reason.New("outside/private-note")
+	case a.State.People.IsNetwork():
+		return payByHand(a, p)
+	case cmd.Day != "":
+		return datePayment(a, p, a.Me.ID, p.who, cmd.Note, cmd.Day)
+	}
+	return command.SingleRecord(ledger.KindTransfer, ledger.TransferBody{
+		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(cmd.Note), For: p.about,
+	}), nil
+}
+
+// sendBack is [Reverse.Records] for a payment from another co-op, whose return address is at.
+func (cmd Reverse) sendBack(a *command.Author, p ledger.Payment, at outside.Address) ([]command.Unsigned, error) {
+	returns := outside.FindReturns(&a.State.Acts)
+	left := returns.Left(&a.State.Acts, p)
+	if _, isReturn := returns.Of[p.ID]; isReturn || left <= 0 {
+		return nil, reason.New("outside/sent-back")
+	}
+	unit, _ := a.State.People.Unit(p.Unit)
+	typed := cmp.Or(cmd.Amount, ledger.FormatAmount(left, unit))
+	if _, n, err := readPositivePayment(a.State, typed, p.Unit); err == nil && n > left {
+		return nil, reason.New("outside/send-back-less", reason.Amount{N: left, Unit: p.Unit})
+	}
+	address := outside.Peers(&a.State.Acts).Format(at)
+	return Pay{Who: address, Amount: typed, Unit: p.Unit, Note: cmd.Note, Message: cmd.Message}.toAddress(a)
 }

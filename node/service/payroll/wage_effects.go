@@ -12,36 +12,8 @@ import (
 	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/command"
-	"coop/node/service/decide"
 	"coop/node/view"
 )
-
-// ProposePayRate opens a vote on the gross pay of a person, of a class or, if it names neither, of everyone.
-type ProposePayRate struct {
-	Title   string `json:"title"`
-	Amount  string `json:"amount"` // for an hour; 0 ends the earlier rate
-	Unit    string `json:"unit,omitempty"`
-	Monthly bool   `json:"monthly,omitempty"` // whether the amount is for a month
-	From    string `json:"from,omitempty"`    // a date; defaults to the start of this month
-	Who     string `json:"who,omitempty"`
-	Class   string `json:"class,omitempty"`
-}
-
-func (cmd ProposePayRate) Records(a *command.Author) ([]command.Unsigned, error) {
-	fields := command.Values{"amount": {cmd.Amount}, "unit": {cmd.Unit}, "per": {"hour"}, "who": {cmd.Who},
-		"from": {cmp.Or(cmd.From, a.Today().Time().Format("2006-01")+"-01")}}
-	if cmd.Monthly {
-		fields.Set("per", "month")
-	}
-	if cmd.Class != "" {
-		if cmd.Who != "" {
-			return nil, reason.New("wage/two-scopes")
-		}
-		fields.Set("who", classScope+cmd.Class)
-	}
-	return decide.OpenProposal{Title: cmd.Title,
-		Changes: []command.Change{{Kind: proposal.EffectPayRate, Fields: fields}}}.Records(a)
-}
 
 // classScope precedes the name of a class where a person's is also possible. No person's name has a slash.
 const classScope = "class/"

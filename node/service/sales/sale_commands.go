@@ -14,6 +14,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/sale"
+	"coop/crdt/text"
 	"coop/node/command"
 	"coop/node/service/banking"
 	"coop/node/service/debts"
@@ -47,6 +48,18 @@ func (cmd PublishListings) Records(a *command.Author) (all []command.Unsigned, e
 		all = append(all, command.FieldRecord(sale.KindPublish, b)...)
 	}
 	return all, nil
+}
+
+// AddOwnGoods starts a list of products that the co-op makes itself.
+type AddOwnGoods orders.AddSupplier
+
+func (cmd AddOwnGoods) Records(a *command.Author) ([]command.Unsigned, error) {
+	all, err := orders.AddSupplier(cmd).Records(a)
+	own := order.OwnBody{Supplier: order.SupplierID(a.State.People.Coop, text.Line(cmd.Name)), Own: true}
+	if a.State.Orders.Suppliers.Has(own.Supplier) {
+		return nil, reason.New("sale/goods-exist", text.Line(cmd.Name))
+	}
+	return append(all, command.FieldRecord(order.KindOwn, own)...), err
 }
 
 // OpenSale records a sale to a customer, and takes its goods. Without a source, it records one for each pickup day.

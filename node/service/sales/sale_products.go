@@ -83,6 +83,40 @@ type FreeTime struct {
 	Count       int64
 }
 
+// Size returns what one piece of p is, or "" if it is weighed or booked.
+func (p Product) Size() string {
+	if p.Weighed || p.Bookable {
+		return ""
+	}
+	return p.Measure
+}
+
+// IsFrom reports whether p is an article of an order.
+func (p Product) IsFrom(order record.ID) bool { return p.goods.Order == order }
+
+// SizeOf is [Product.Size] for goods that were sold.
+func SizeOf(s *coop.State, g sale.Goods) string {
+	o, ordered := s.Orders.Orders.Get(g.Order)
+	switch {
+	case g.Per != 1 || g.From != 0:
+		return ""
+	case !ordered:
+		l, _ := s.Listings.Get(g.Listing)
+		return l.Price.Per
+	case o.Status == order.Settled:
+		for _, sold := range s.Orders.Sold(o.ID) {
+			if order.CodeKey(sold.Code) == order.CodeKey(g.Code) {
+				return sold.Measure
+			}
+		}
+	}
+	offer, _ := s.Orders.FindOffer(o, g.Code)
+	if offer.Code == "" { // a cancelled order keeps no articles
+		offer.Article, _ = s.Orders.CatalogueArticle(o.Supplier, g.Code)
+	}
+	return offer.Measure
+}
+
 // PublicProducts returns what the committed state offers to the public, by category and title.
 func PublicProducts(s *coop.State, now time.Time) []Product {
 	return slices.SortedStableFunc(productsIn(s, s.Committed, now), func(a, b Product) int {

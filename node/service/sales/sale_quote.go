@@ -2,7 +2,10 @@ package sales
 
 import (
 	"slices"
+	"strings"
+	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/deal"
@@ -205,6 +208,36 @@ func (l QuoteLine) Goods() sale.Goods {
 		g.From, g.Until = l.Item.From.UnixMilli(), l.Item.Until.UnixMilli()
 	}
 	return g
+}
+
+// SplitCart divides lines into those of separate sales: one for each payee, unit, pickup day and place, earliest first.
+// Goods without a day are collected with the first that have one.
+func SplitCart(s *coop.State, lines []QuoteLine) (parts [][]QuoteLine) {
+	local := view.ZoneOf(s.People)
+	day := func(l QuoteLine) string {
+		if l.Product.Pickup.IsZero() {
+			return "none" // sorts after all dates
+		}
+		if p := l.Product; p.Place != "" {
+			return p.Pickup.In(local).Format(time.DateTime) + p.goods.Order.String()
+		}
+		return l.Product.Pickup.In(local).Format(time.DateOnly)
+	}
+	for left := slices.Clone(lines); len(left) > 0; {
+		first := slices.MinFunc(left, func(a, b QuoteLine) int { return strings.Compare(day(a), day(b)) })
+		var part []QuoteLine
+		left = slices.DeleteFunc(left, func(l QuoteLine) bool {
+			p := l.Product
+			together := p.Payee == first.Product.Payee && p.Price.Unit == first.Product.Price.Unit &&
+				p.Invoiced == first.Product.Invoiced && (p.Pickup.IsZero() || day(l) == day(first))
+			if together {
+				part = append(part, l)
+			}
+			return together
+		})
+		parts = append(parts, part)
+	}
+	return parts
 }
 
 // leftOver returns how much of an article in a delivered order can still be sold. The order does not know of the

@@ -1,249 +1,272 @@
 package work
 
 import (
-	"bytes"
-	"cmp"
 	"slices"
-	"strings"
+	"sync"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/client"
-	"coop/crdt/text"
-	"coop/internal/parse"
-	"coop/node/command"
+	"coop/crdt/rules/hours"
+	"coop/crdt/rules/sale"
+	"coop/node/view"
 )
 
-// PlanJob adds a job for a client, or changes one and keeps whatever it leaves out.
-type PlanJob struct {
-	Job      string    `json:"job,omitempty"` // the one to change: an ID prefix, or its client's name
-	Client   string    `json:"client,omitempty"`
-	Title    string    `json:"title,omitempty"`
-	From     string    `json:"from,omitempty"`     // the first date and time; for a change, a time of day is enough
-	Until    string    `json:"until,omitempty"`    // the time of day at which a visit ends
-	Every    *int      `json:"every,omitempty"`    // weeks between visits; 0 for one visit
-	Monthly  bool      `json:"monthly,omitempty"`  // instead of every: in the first date's week of each month
-	Weekdays []string  `json:"weekdays,omitempty"` // such as mon; defaults to that of the first date
-	Workers  *[]string `json:"workers,omitempty"`
-	Since    string    `json:"since,omitempty"`   // the day from which a change applies; defaults to today
-	Last     *string   `json:"last,omitempty"`    // its last day; empty for no end
-	Booking  string    `json:"booking,omitempty"` // a sale of the co-op's own offer, which gives the title and times
+// The kinds of tasks about jobs.
+const (
+	TaskRecordVisit view.TaskKind = "record-visit" // record the hours of visits that are over
+	TaskStaffVisit  view.TaskKind = "staff-visit"  // find someone for a visit
+	TaskPlanBooking view.TaskKind = "plan-booking" // make a job of a customer's booking
+)
+
+const (
+	visitDaysBack  = 45 // how long workers are asked for the hours of a visit
+	visitDaysAhead = 14 // how early Home shows a visit
+)
+
+// FindJob returns the job whose ID starts with typed, or the only current job of the client with that name.
+func FindJob(v *view.View, typed string) (client.Job, error) {
+	j, err := view.FindRow(v.State.Clients.Jobs, typed, reason.New("job/none", typed))
+	if err == nil {
+		return j, nil
+	}
+	if c, unknown := FindClient(v, typed); unknown == nil {
+		jobs := slices.Collect(v.State.Clients.JobsOf(c.ID, v.Today()-visitDaysBack))
+		if len(jobs) == 1 {
+			return jobs[0], nil
+		}
+		return j, reason.New("job/which", c.Name, len(jobs))
+	}
+	return j, err
 }
 
-func (cmd PlanJob) Records(a *command.Author) (all []command.Unsigned, err error) {
-	var b client.JobBody
-	j := client.Job{Last: bank.MaxDay}
-	if cmd.Job != "" {
-		j, err = FindJob(a.View, cmd.Job)
-	} else if cmd.Booking != "" {
-		var booked Booked
-		booked, err = FindBooking(a.View, cmd.Booking)
-		b.Booking, cmd.Title = booked.booking, cmp.Or(cmd.Title, booked.Job.Title)
-		cmd.From, cmd.Until = cmp.Or(cmd.From, booked.Job.From), cmp.Or(cmd.Until, booked.Job.Until)
+// JobTitle returns the name of a job's client, followed by its own title if it has one.
+func JobTitle(s *coop.State, j client.Job) string {
+	c, _ := s.Clients.Clients.Get(j.Client)
+	if j.Title == "" {
+		return c.Name
 	}
-	if err != nil {
-		return nil, err
-	}
-	if err := cmp.Or(cmd.readHead(a, j, &b), cmd.readPlan(a, j, &b)); err != nil {
-		return nil, err
-	}
-	switch {
-	case cmd.Job == "" && b.Last != 0 && b.Last < b.Plan.First:
-		return nil, reason.New("job/ends-early")
-	case sameFields(b, client.JobBody{}):
-		return nil, reason.New("client/unchanged")
-	}
-	replaced := j.PlanOn(max(b.Plan.Since, a.Today()))
-	b.Job, b.Told = j.ID, record.SortIDs(slices.Concat(replaced.Workers, j.PlanOn(bank.MaxDay).Workers))
-	plans, follow := keepLaterPlans(j, b.Plan), followPlan(a, j, b.Plan)
-	b.Slot = slotAfter(a, cmp.Or(j.Booking, b.Booking), j, plans[0])
-	for _, b.Plan = range plans {
-		all, b = append(all, command.FieldRecord(client.KindJob, b)...), client.JobBody{Job: j.ID}
-	}
-	return append(all, follow...), nil
+	return c.Name + " · " + j.Title
 }
 
-// keepLaterPlans returns the plans that carry out p, which is an edit of j's last plan. If it starts before that one,
-// only what was edited starts early. An edit of nothing but the day brings the whole plan forward.
-func keepLaterPlans(j client.Job, p client.Plan) (all []client.Plan) {
-	last := j.PlanOn(bank.MaxDay)
-	isEarly := p.First != 0 && p.Every != 0 && p.Since < last.Since
-	last.Since = p.Since
-	if !isEarly || sameFields(p, last) {
-		return []client.Plan{p}
-	}
-	for _, o := range j.Plans {
-		if o.Since < j.PlanOn(p.Since).Since {
-			continue
-		}
-		if p.Start != last.Start || p.Minutes != last.Minutes {
-			o.Start, o.Minutes = p.Start, p.Minutes
-		}
-		if p.First != last.First || p.Every != last.Every || p.Weekdays != last.Weekdays || p.Monthly != last.Monthly {
-			o.First = p.First
-			o.Every = p.Every
-			o.Weekdays = p.Weekdays
-			o.Monthly = p.Monthly
-		}
-		if !slices.Equal(p.Workers, last.Workers) {
-			o.Workers = p.Workers
-		}
-		o.Since = max(o.Since, p.Since)
-		all = append(all, o)
+// VisitTimes returns the start and end of a visit in this device's time zone.
+func VisitTimes(v client.Visit) (from, until time.Time) {
+	y, m, day := v.Day.Time().Date()
+	at := func(minute int64) time.Time { return time.Date(y, m, day, 0, int(minute), 0, 0, time.Local) }
+	return at(v.Start), at(v.Start + v.Minutes)
+}
+
+// VisitMinutes returns how long a visit takes. That differs from its plan on the night when the clocks change.
+func VisitMinutes(v client.Visit) int64 {
+	from, until := VisitTimes(v)
+	return int64(until.Sub(from) / time.Minute)
+}
+
+// Visits is like [client.State.Visits]. It also follows cancelled bookings, and counts people who have left as having
+// declined the visits that lie ahead.
+func Visits(v *view.View, worker record.ID, first, last bank.Day) []client.Visit {
+	all := v.State.Clients.Visits(worker, first, last)
+	for i, visit := range all {
+		all[i] = current(v, visit)
 	}
 	return all
 }
 
-func sameFields(a, b any) bool { return bytes.Equal(record.MarshalFields(a), record.MarshalFields(b)) }
-
-// readHead stores in b the client, title and last day that differ from j's.
-func (cmd PlanJob) readHead(a *command.Author, j client.Job, b *client.JobBody) (err error) {
-	if cmd.Job == "" || cmd.Client != "" {
-		switch c, err := FindClient(a.View, cmd.Client); {
-		case err != nil:
-			return err
-		case c.ID != j.Client && c.Archived:
-			return reason.New("client/archived", c.Name)
-		case c.ID != j.Client:
-			b.Client = c.ID
+// Visit returns a job's visit with a [client.Visit.Date], or else the one that was moved to that day.
+func Visit(v *view.View, j client.Job, date bank.Day) (client.Visit, error) {
+	if visit, ok := v.State.Clients.VisitOf(j, date); ok {
+		return current(v, visit), nil
+	}
+	for _, v := range Visits(v, record.ID{}, date, date) {
+		if v.Job.ID == j.ID {
+			return v, nil
 		}
 	}
-	if title := strings.TrimSpace(text.Line(cmd.Title)); title != j.Title {
-		b.Title = title
-	}
-	if cmd.Last != nil {
-		if b.Last, err = readPlannedDay(*cmd.Last, bank.MaxDay); b.Last == j.Last {
-			b.Last = 0
-		}
-	}
-	return err
+	return client.Visit{}, reason.New("job/no-visit")
 }
 
-// readPlan stores in b the plan that w states, unless j has it already.
-func (cmd PlanJob) readPlan(a *command.Author, j client.Job, b *client.JobBody) error {
-	was := j.PlanOn(bank.MaxDay)
-	p := was
-	since, badSince := readPlannedDay(cmd.Since, max(a.Today(), was.Since))
-	if err := cmp.Or(badSince, readVisitTimes(cmd.From, cmd.Until, &p),
-		readWorkers(a, cmd.Workers, &p.Workers)); err != nil {
-		return err
+func current(v *view.View, visit client.Visit) client.Visit {
+	if visit.Job.Booking != (client.Booking{}) && visit.Date == visit.Job.Plans[0].First {
+		x, _ := v.State.Sales.Sales.Get(visit.Job.Booking.Sale)
+		visit.Cancelled = visit.Cancelled || x.Status == sale.Cancelled
 	}
-	if err := cmd.readPattern(&p, p.First != was.First); err != nil {
-		return err
+	if visit.Day > v.Today() {
+		visit.Workers = slices.DeleteFunc(visit.Workers, func(id record.ID) bool {
+			m, _ := v.State.People.Members.Get(id)
+			if m.Gone() {
+				visit.Declined = append(visit.Declined, id)
+			}
+			return m.Gone()
+		})
 	}
-	switch {
-	case sameFields(p, was) && since >= was.Since:
-		return nil
-	case was.Every != 0 && since > j.Plans[0].First: // earlier visits keep their plan
-		p.Since = since
-	case was.Every != 0:
-		p.Since = 0
-	}
-	b.Plan = p
-	if p.Every == 0 && p.First < p.Since {
-		return reason.New("job/before-change")
-	}
-	return nil
+	return visit
 }
 
-// readPattern reads how p repeats. If its first day was moved, a single weekday moves with it.
-func (cmd PlanJob) readPattern(p *client.Plan, moved bool) error {
-	if len(cmd.Weekdays) > 0 {
-		p.Weekdays, p.Every = 0, max(p.Every, 1)
-	} else if p.Weekdays == 0 || (moved && p.Weekdays&(p.Weekdays-1) == 0) {
-		p.Weekdays = 1 << client.Weekday(p.First)
-	}
-	for _, typed := range cmd.Weekdays {
-		day, ok := readWeekday(typed)
-		if !ok {
-			return reason.New("job/weekday", typed)
+// Clashes says, for each of some visits, which of its workers have another of them at the same time or are away. The
+// visits must be sorted by their start.
+func Clashes(v *view.View, visits []client.Visit) [][]*reason.Reason {
+	all, earlier := make([][]*reason.Reason, len(visits)), map[record.ID][]int{}
+	for i, visit := range visits {
+		if visit.Cancelled {
+			continue
 		}
-		p.Weekdays |= 1 << day
-	}
-	switch {
-	case cmd.Monthly && cmd.Every != nil:
-		return reason.New("job/monthly-weeks")
-	case cmd.Monthly:
-		p.Every, p.Monthly = 1, true
-	case cmd.Every != nil:
-		p.Every, p.Monthly = int64(*cmd.Every), false
-	}
-	if p.Every == 0 {
-		if p.Weekdays = 0; len(cmd.Weekdays) > 0 {
-			return reason.New("job/once-weekdays")
+		from, _ := visit.Span()
+		over := func(k int) bool { _, until := visits[k].Span(); return until <= from }
+		for _, who := range visit.Workers {
+			running := slices.DeleteFunc(earlier[who], over)
+			for _, k := range running {
+				all[i] = append(all[i], reason.New("job/clash", who, visits[k].Job.Client))
+				all[k] = append(all[k], reason.New("job/clash", who, visit.Job.Client))
+			}
+			earlier[who] = append(running, i)
+			if isAway(v, who, visit.Day) {
+				all[i] = append(all[i], reason.New("job/away", who))
+			}
 		}
 	}
-	return nil
+	return all
 }
 
-// readWeekday reads the start of a weekday's English name, and returns its [client.Weekday].
-func readWeekday(typed string) (int, bool) {
-	typed = strings.ToLower(strings.TrimSpace(typed))
-	for day := range 7 {
-		if len(typed) >= 2 && strings.HasPrefix(strings.ToLower(time.Weekday((day+1)%7).String()), typed) {
-			return day, true
+func isAway(v *view.View, who record.ID, day bank.Day) bool { return daysAway(v, who, day, day) != nil }
+
+// daysAway returns the days in a range on which a worker has leave or is sick.
+func daysAway(v *view.View, who record.ID, first, last bank.Day) (days []bank.Day) {
+	for e := range v.State.Hours.Between(who, first, last) {
+		if v.State.Hours.PurposeOf(e).Kind.Absent() {
+			days = append(days, e.Day)
 		}
 	}
-	return 0, false
+	return days
 }
 
-// readVisitTimes reads a start and an end into p. If p has them already, the start may be only a day or only a time of
-// day, and without an end its length stays.
-func readVisitTimes(from, until string, p *client.Plan) error {
-	const dayMinutes = 24 * 60
-	minute := func(t time.Time) int64 { return int64(t.Hour()*60 + t.Minute()) }
-	start, err := readShiftStart(from)
-	day, badDay := readPlannedDay(from, p.First)
-	switch clock, isClock := parse.Clock(from); {
-	case err == nil:
-		p.First, p.Start = bank.DayOf(start), minute(start)
-	case p.First == 0 || (!isClock && badDay != nil):
-		return err
-	case isClock:
-		p.Start = minute(clock)
-	default:
-		p.First = day
+// WithoutHours returns those of some visits that have begun and lack hours, each with only the workers concerned. Hours
+// that were typed for the same client and day stand for one visit.
+func WithoutHours(v *view.View, visits []client.Visit) (open []client.Visit) {
+	sheet, used, stays := &v.State.Hours, map[record.ID]bool{},
+		sync.OnceValue(func() map[record.ID][]Stay { return Stays(v) })
+	for _, visit := range visits {
+		if from, _ := VisitTimes(visit); visit.Cancelled || from.After(v.Now) {
+			continue
+		}
+		visit.Workers = slices.DeleteFunc(slices.Clone(visit.Workers), func(who record.ID) bool {
+			if _, ok := sheet.OfVisit(who, visit.Job.ID, visit.Date); ok || LeftBefore(v.State, stays, who, visit.Day) {
+				return true
+			}
+			for e := range sheet.Between(who, visit.Day, visit.Day) {
+				p := sheet.PurposeOf(e)
+				if isTyped(e) && !used[e.ID] && p.Client == visit.Job.Client && p.Kind == hours.Work {
+					used[e.ID] = true
+					return true
+				}
+			}
+			return false
+		})
+		if len(visit.Workers) > 0 {
+			open = append(open, visit)
+		}
 	}
-	if until == "" && p.Minutes != 0 {
+	return open
+}
+
+// VisitsToRecord returns the user's recent visits that lack their hours, earliest first. It leaves out the days on
+// which they were away.
+func VisitsToRecord(v *view.View) []client.Visit {
+	if !v.Me.Full() {
 		return nil
 	}
-	end, err := readShiftEnd(until)
-	if p.Minutes = (minute(end) - p.Start + dayMinutes) % dayMinutes; err == nil && p.Minutes == 0 {
-		return reason.New("job/time")
-	}
-	return err
+	return slices.DeleteFunc(WithoutHours(v, Visits(v, v.Me.ID, v.Today()-visitDaysBack, v.Today())),
+		func(visit client.Visit) bool {
+			return !slices.Contains(visit.Workers, v.Me.ID) || isAway(v, v.Me.ID, visit.Day)
+		})
 }
 
-// readWorkers replaces the workers, unless names is nil. Those who are added must be able to record hours.
-func readWorkers(a *command.Author, names *[]string, workers *[]record.ID) error {
-	if names == nil {
+// UnplannedBookings returns the lines of the open sales of the co-op's own offers that have no job, newest sale first.
+func UnplannedBookings(v *view.View) (all []client.Booking) {
+	if !v.UsesClients() {
 		return nil
 	}
-	ids, err := a.FindMembers(slices.DeleteFunc(slices.Clone(*names), func(s string) bool { return s == "" }))
-	for _, id := range ids {
-		if m, _ := a.State.People.Members.Get(id); !m.Full() && !slices.Contains(*workers, id) {
-			return reason.New("hours/not-member", id)
+	for x := range v.State.Sales.Unfinished() {
+		for i, l := range x.Lines {
+			b := client.Booking{Sale: x.ID, Line: uint32(i)}
+			if x.Status == sale.Open && !x.Own && l.Goods.IsListing() && !v.State.Clients.Booked.Has(b.ID()) {
+				all = append(all, b)
+			}
 		}
 	}
-	*workers = slices.Compact(ids)
-	return err
+	return all
 }
 
-// followPlan returns the act that applies a new plan to a job's only visit, whose own changes would otherwise prevail.
-func followPlan(a *command.Author, j client.Job, p client.Plan) []command.Unsigned {
-	was := j.PlanOn(bank.MaxDay)
-	v, ok := a.State.Clients.VisitOf(j, p.First)
-	if !ok || was.Every != 0 || j.Edits == 0 {
+func comingClientDates(v *view.View) (all []view.UpcomingDate) {
+	if !v.Me.Full() {
 		return nil
 	}
-	b := client.VisitBody{Job: j.ID, Date: v.Date, Told: v.Workers}
-	if p.Start != was.Start || p.Minutes != was.Minutes {
-		b.Start, b.Minutes = p.Start, p.Minutes
+	for _, visit := range Visits(v, v.Me.ID, v.Today(), v.Today()+visitDaysAhead) {
+		if from, until := VisitTimes(visit); !visit.Cancelled && until.After(v.Now) {
+			all = append(all, view.UpcomingDate{
+				What: "shift", At: from, About: view.Item{
+					Kind: "job", ID: visit.Job.ID, Title: JobTitle(v.State, visit.Job),
+				},
+			})
+		}
 	}
-	if b.SetWorkers = !slices.Equal(p.Workers, was.Workers); b.SetWorkers {
-		b.Workers = p.Workers
+	return all
+}
+
+func recordVisitTasks(v *view.View) (list view.TaskList) {
+	over := slices.DeleteFunc(VisitsToRecord(v), func(visit client.Visit) bool {
+		_, until := VisitTimes(visit)
+		return until.After(v.Now)
+	})
+	if n := len(over); n > 0 {
+		key := view.DismissKey(TaskRecordVisit, over[n-1].Job.ID, over[n-1].Date)
+		list.Add(view.Task{What: reason.New("task/record-visit", n), Dismiss: key})
 	}
-	return command.FieldRecord(client.KindVisit, b)
+	return list
+}
+
+// staffVisitTasks has the next visit of each job that has fewer people than planned, or none.
+func staffVisitTasks(v *view.View) (list view.TaskList) {
+	if !client.MayPlan(v.State.People, v.Me) {
+		return list
+	}
+	first, last := v.Today(), v.Today()+visitDaysAhead
+	listed, absent := map[record.ID]bool{}, map[record.ID][]bank.Day{}
+	for _, visit := range Visits(v, record.ID{}, first, last) {
+		away := func(who record.ID) bool {
+			if _, known := absent[who]; !known {
+				absent[who] = daysAway(v, who, first, last)
+			}
+			return slices.Contains(absent[who], visit.Day)
+		}
+		if visit.Cancelled || listed[visit.Job.ID] ||
+			(len(visit.Workers) > 0 && len(visit.Declined) == 0 && !slices.ContainsFunc(visit.Workers, away)) {
+			continue
+		}
+		key := view.DismissKey(TaskStaffVisit, visit.Job.ID, visit.Date, visit.Declined)
+		if from, until := VisitTimes(visit); until.After(v.Now) && !slices.Contains(v.Dismissed, key) {
+			listed[visit.Job.ID] = true
+			list.Add(view.Task{
+				What: reason.New("task/staff-visit", visit.Job.Client, from), About: visit.Job.ID, Dismiss: key,
+			})
+		}
+	}
+	return list
+}
+
+func planBookingTasks(v *view.View) (list view.TaskList) {
+	if !client.MayPlan(v.State.People, v.Me) {
+		return list
+	}
+	for _, b := range UnplannedBookings(v) {
+		x, _ := v.State.Sales.Sales.Get(b.Sale)
+		list.Add(view.Task{
+			What: reason.New("task/plan-booking", view.SaleLineTitle(v.State, x.Lines[b.Line]),
+				view.SaleReference(x.Source)),
+			About: x.ID, Dismiss: view.DismissKey(TaskPlanBooking, b.ID()),
+		})
+	}
+	return list
 }

@@ -11,10 +11,6 @@ import (
 	"coop/node/command"
 )
 
-// This command is no new business, so it works in a co-op that must upgrade.
-
-func (LeaveShift) WorksBeforeUpgrade() bool { return true }
-
 // OpenShift announces a work shift with one or more dates. The user becomes its organizer.
 type OpenShift struct {
 	Title  string `json:"title"`
@@ -111,6 +107,8 @@ func (cmd JoinShift) Records(a *command.Author) ([]command.Unsigned, error) {
 func (cmd LeaveShift) Records(a *command.Author) ([]command.Unsigned, error) {
 	return ShiftDate(cmd).records(a, shift.KindLeave)
 }
+
+func (LeaveShift) WorksBeforeUpgrade() bool { return true }
 
 func (cmd CancelShift) Records(a *command.Author) ([]command.Unsigned, error) {
 	return ShiftDate(cmd).records(a, shift.KindCancel)

@@ -3,6 +3,7 @@ package years
 import (
 	"cmp"
 	"encoding/binary"
+	"slices"
 	"strings"
 
 	"coop/crdt/coop"
@@ -95,6 +96,27 @@ func CheckYearOver(v *view.View, y year.Year) error {
 // MaySignYear returns why the user cannot sign a year now, or nil.
 func MaySignYear(v *view.View, y year.Year) error {
 	return cmp.Or(v.State.YearEnv().MaySign(v.Me, y), CheckYearOver(v, y))
+}
+
+// OwnEntries counts the bank lines and the entries between categories of a year that a person has signed.
+func OwnEntries(v *view.View, y year.Year, who record.ID) (n int) {
+	b := &v.State.Bank
+	for id := range b.Accounts.All() {
+		for k, versions := range b.Posted.Down(bank.Key{Account: id, Day: y.LastDay() + 1, Amount: -1 << 62}) {
+			if k.Account != id || k.Day < y.FirstDay() {
+				break
+			}
+			if slices.ContainsFunc(versions, func(v bank.Version) bool { return v.By == who }) {
+				n++
+			}
+		}
+	}
+	for e := range b.PostedEntries() {
+		if y.Contains(e.Counts) && (e.By == who || e.Second == who) {
+			n++
+		}
+	}
+	return n
 }
 
 // AdoptionProposal returns an open proposal to adopt a year's current figures, or zero.

@@ -6,11 +6,9 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
-	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/year"
 	"coop/crdt/text"
 	"coop/node/command"
-	"coop/node/view"
 )
 
 // SignYear approves the accounts of a financial year that has ended, as an auditor.
@@ -61,31 +59,4 @@ func (cmd WithdrawYearSignature) Records(a *command.Author) ([]command.Unsigned,
 	}
 	return command.FieldRecord(year.KindSign, year.SignBody{First: y.First, Until: y.Until, Note: text.Line(cmd.Note)}),
 		nil
-}
-
-// YearEffects describes the effects that concern financial years.
-var YearEffects = []command.EffectSpec{{
-	Kind: proposal.EffectAccounts, Group: command.MoneyGroup, Title: reason.New("propose/accounts"),
-	Fields: []command.Field{command.Offering(adoptableYears, command.BodyField(command.FormField{
-		Name: "year", Input: command.InputOne, Label: reason.New("form/year"),
-		Empty: reason.New("form/no-audited-year"),
-	}, ",YEAR", readAdoption))},
-}}
-
-func readAdoption(a *command.Author, typed string, _ command.Values, b *year.AdoptBody) error {
-	y, err := FindYear(a.View, typed)
-	if err != nil {
-		return err
-	}
-	*b = year.AdoptBody{First: y.First, Until: y.Until, Digest: a.State.YearEnv().Digest(y)}
-	return CheckYearOver(a.View, y)
-}
-
-func adoptableYears(v *view.View) (choices []command.Choice) {
-	for _, y := range v.State.YearEnv().UpTo(v.Today()) {
-		if MayAdoptYear(v, y) {
-			choices = append(choices, command.Choice{Value: y.Name(), Name: y.Name(), Selected: choices == nil})
-		}
-	}
-	return choices
 }

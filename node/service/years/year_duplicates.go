@@ -115,24 +115,3 @@ func repeatedClaims(v *view.View, y year.Year) (all []Gap) {
 	}
 	return all
 }
-
-// OwnEntries counts the bank lines and the entries between categories of a year that a person has signed.
-func OwnEntries(v *view.View, y year.Year, who record.ID) (n int) {
-	b := &v.State.Bank
-	for id := range b.Accounts.All() {
-		for k, versions := range b.Posted.Down(bank.Key{Account: id, Day: y.LastDay() + 1, Amount: -1 << 62}) {
-			if k.Account != id || k.Day < y.FirstDay() {
-				break
-			}
-			if slices.ContainsFunc(versions, func(v bank.Version) bool { return v.By == who }) {
-				n++
-			}
-		}
-	}
-	for e := range b.PostedEntries() {
-		if y.Contains(e.Counts) && (e.By == who || e.Second == who) {
-			n++
-		}
-	}
-	return n
-}

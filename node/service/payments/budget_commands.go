@@ -12,40 +12,6 @@ import (
 	"coop/node/view"
 )
 
-// PaymentPurpose returns the purpose of the budget line from which the treasury made a payment, or "" for any other
-// payment.
-func PaymentPurpose(v *view.View, p ledger.Payment) string {
-	if key, ok := BudgetLineOf(v, p); ok {
-		return v.BudgetPurpose(key)
-	}
-	return ""
-}
-
-// BudgetLineOf returns the budget line from which a payment was made.
-func BudgetLineOf(v *view.View, p ledger.Payment) (key ledger.BudgetKey, ok bool) {
-	if p.From != v.State.People.Coop {
-		return key, false
-	}
-	h := v.Coop.History()
-	ref, held := h.Find(p.ID)
-	if held && h.At(ref).Kind == ledger.KindDated && p.Reverses == (record.ID{}) {
-		var body ledger.DatedBody
-		err := record.UnmarshalFields(v.Load(ref).Body, &body, v.State.People.Rules)
-		return ledger.BudgetKey{Proposal: p.For, Line: body.Budget - 1}, err == nil
-	}
-	if !held || h.At(ref).Kind != ledger.KindInstalment {
-		return key, false
-	}
-	key.Proposal = p.For
-	if !v.State.Ledger.Budgets.Has(ledger.BudgetKey{Proposal: p.For, Line: 1}) {
-		return key, true // the only line, so the record need not be read from disk
-	}
-	var body ledger.InstalmentBody
-	err := record.Unmarshal(v.Load(ref).Body, &body)
-	key.Line = body.Line
-	return key, err == nil
-}
-
 // PayInstalment pays the next instalment of a budget line from the treasury. Only a
 // treasurer can give this command.
 type PayInstalment struct {

@@ -11,25 +11,12 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/sale"
-	"coop/crdt/text"
 	"coop/node/command"
 	"coop/node/service/banking"
 	"coop/node/service/debts"
 	"coop/node/service/orders"
 	"coop/node/view"
 )
-
-// AddOwnGoods starts a list of products that the co-op makes itself.
-type AddOwnGoods orders.AddSupplier
-
-func (cmd AddOwnGoods) Records(a *command.Author) ([]command.Unsigned, error) {
-	all, err := orders.AddSupplier(cmd).Records(a)
-	own := order.OwnBody{Supplier: order.SupplierID(a.State.People.Coop, text.Line(cmd.Name)), Own: true}
-	if a.State.Orders.Suppliers.Has(own.Supplier) {
-		return nil, reason.New("sale/goods-exist", text.Line(cmd.Name))
-	}
-	return append(all, command.FieldRecord(order.KindOwn, own)...), err
-}
 
 // HandOver records that several customers and members have collected their goods.
 type HandOver struct {

@@ -6,8 +6,39 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
+	"coop/internal/parse"
 	"coop/node/command"
 )
+
+// RoundTime returns the nearest amount of u for a time such as "20 min", which no decimal
+// number of hours holds exactly. ok is false for any other input, and if u has fewer than
+// two decimals, because the result would then not read back as the same minutes.
+func RoundTime(typed string, u member.Unit) (n int64, ok bool) {
+	nearest, ok := parse.NearestTime(typed, u.Code, int(u.Scale))
+	if !ok || u.Scale < 2 {
+		return 0, false
+	}
+	n, err := ledger.ParseAmount(nearest, u)
+	return n, err == nil
+}
+
+// ReadPaymentAmount is like [command.ReadAmount], but also accepts the times that [RoundTime]
+// rounds. The caller must tell the user of that rounding.
+func ReadPaymentAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
+	u, n, err = command.ReadAmount(s, typed, code)
+	if nearest, ok := RoundTime(typed, u); ok {
+		return u, nearest, nil
+	}
+	return u, n, err
+}
+
+// readPositivePayment is like [ReadPaymentAmount] but refuses zero.
+func readPositivePayment(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
+	if u, n, err = ReadPaymentAmount(s, typed, code); n == 0 {
+		return command.ReadPositiveAmount(s, typed, code) // for its error
+	}
+	return u, n, err
+}
 
 // maxRoundingDrift is how far rounded minutes can take a balance from a whole minute, in millionths of an hour. It is
 // less than a second.

@@ -18,15 +18,6 @@ import (
 	"coop/node/view"
 )
 
-// BookRecords splits a body into records. The closing balance goes into the last one.
-func BookRecords(b bank.BookBody) []command.Unsigned {
-	var lines []LineToBook
-	for i, l := range b.Lines {
-		lines = append(lines, LineToBook{LineBody: l, Purpose: b.Purpose(i)})
-	}
-	return packLines(bank.BookBody{Account: b.Account, Closing: b.Closing}, lines)
-}
-
 // ImportStatement signs the lines and the closing balance of a bank statement that are new to the user.
 type ImportStatement struct {
 	reconcile.Input
@@ -245,6 +236,14 @@ func (cmd AssignBankEntry) Records(a *command.Author) ([]command.Unsigned, error
 	return BookLine(a, s.Account, s.Sign(to.Version), to.purpose, cmd.Attached)
 }
 
+// TableWarnings returns what was guessed about the table of people.
+func (cmd AssignBankEntry) TableWarnings() []*reason.Reason {
+	if cmd.Among == nil {
+		return nil
+	}
+	return payments.SendBill{BatchFile: *cmd.Among}.TableWarnings()
+}
+
 // DiscardBankEntries removes waiting entries that are wrong. Only a treasurer may.
 type DiscardBankEntries struct {
 	Entries []string `json:"entries"` // their IDs or prefixes of them
@@ -313,12 +312,4 @@ func signEach(
 		lines = append(lines, packLines(bank.BookBody{Account: id}, byAccount[id])...)
 	}
 	return append(lines, balances...), nil
-}
-
-// TableWarnings returns what was guessed about the table of people.
-func (cmd AssignBankEntry) TableWarnings() []*reason.Reason {
-	if cmd.Among == nil {
-		return nil
-	}
-	return payments.SendBill{BatchFile: *cmd.Among}.TableWarnings()
 }

@@ -1,50 +1,14 @@
 package market
 
 import (
-	"iter"
-	"slices"
-
 	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/history"
-	"coop/crdt/record"
 	"coop/crdt/rules/listing"
-	"coop/crdt/rules/meeting"
-	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
 	"coop/node/command"
 	"coop/node/service/decide"
 	"coop/node/view"
 )
-
-// RefsOfComments iterates over the records that created the comments on a subject.
-func RefsOfComments(v *view.View, about record.ID) iter.Seq[history.Ref] {
-	return func(yield func(history.Ref) bool) {
-		var ids []record.ID
-		add := func(about record.ID) {
-			for c := range v.State.CommentsAbout(about) {
-				ids = append(ids, c.ID)
-			}
-		}
-		if c, _ := v.State.Comments.Get(about); decide.OpensDiscussion(v.State, c) {
-			ids = append(ids, about)
-		}
-		for _, subject := range decide.SubjectsOf(v.State, about) {
-			add(subject)
-			// see [decide.SubjectOf]
-			for _, schema := range []string{meeting.ReplySchema, proposal.AmendmentSchemaName} {
-				for doc := range v.State.DocumentsAbout(schema, subject) {
-					add(doc.ID)
-				}
-			}
-		}
-		for _, id := range slices.Compact(record.SortIDs(ids)) {
-			if ref, held := v.Coop.History().Find(id); held && !yield(ref) {
-				return
-			}
-		}
-	}
-}
 
 // Comment posts a comment on a listing, a proposal, a draft, an amendment or a meeting.
 // "@Name" in its text mentions and notifies a member.
