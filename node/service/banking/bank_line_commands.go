@@ -21,7 +21,7 @@ import (
 // ImportStatement signs the lines and the closing balance of a bank statement that are new to the user.
 type ImportStatement struct {
 	reconcile.Input
-	Plan reconcile.Plan // set by Statements
+	Plan reconcile.Plan // set by Records
 }
 
 func (cmd *ImportStatement) Records(a *command.Author) (all []command.Unsigned, err error) {

@@ -34,7 +34,7 @@ type side struct {
 
 // readSide applies what the user typed to the side of the line k, which is zero for a new line. A category without
 // a counter-account means the treasury.
-func readSide(a *command.Author, k bank.Key, s side, other string, cmd EntryPurpose) (_ side, err error) {
+func readSide(a *command.Author, k bank.Key, s side, other string, purpose EntryPurpose) (_ side, err error) {
 	people, l := a.State.People, a.State.Ledger
 	account, _ := l.Owners.Get(k.Account)
 	owed, err := debts.FindDebts(a.State, other)
@@ -44,28 +44,28 @@ func readSide(a *command.Author, k bank.Key, s side, other string, cmd EntryPurp
 	was := s
 	if payee, ok := debts.FindPayee(a.State, other); ok { // what it pays has its category already
 		other = payee
-		cmd.Categories = nil
+		purpose.Categories = nil
 		s.purpose.Split = nil
 	}
 	if _, ok := view.ReferencedSale(a.State, statement.Line{Reference: other}); ok {
-		cmd.Sale, other = other, ""
+		purpose.Sale, other = other, ""
 	}
 	named := strings.TrimSpace(other) != ""
-	if cmd.Sale != "" {
-		if s, err = saleSide(a, k, s, cmd.Sale); err != nil {
+	if purpose.Sale != "" {
+		if s, err = saleSide(a, k, s, purpose.Sale); err != nil {
 			return s, err
 		}
 	} else if named {
-		cmd = keepForMember(a, k, was, other, cmd)
-		if s.Version, err = readOther(a, k, account.Unit, other, cmd.Returned); err != nil {
+		purpose = keepForMember(a, k, was, other, purpose)
+		if s.Version, err = readOther(a, k, account.Unit, other, purpose.Returned); err != nil {
 			return s, err
 		}
 		s.purpose.Shares = ""
 		s.purpose.Returns = record.ID{}
 		s.purpose.Sale = record.ID{}
 	}
-	if cmd.Categories != nil {
-		s.purpose.Split, err = tax.ChangeSplit(a, s.purpose.Split, *cmd.Categories, account.Unit, k.Magnitude())
+	if purpose.Categories != nil {
+		s.purpose.Split, err = tax.ChangeSplit(a, s.purpose.Split, *purpose.Categories, account.Unit, k.Magnitude())
 		if err != nil {
 			return s, err
 		}
@@ -82,10 +82,10 @@ func readSide(a *command.Author, k bank.Key, s side, other string, cmd EntryPurp
 	if err := debts.CheckCategoryAllowed(a.State, k, s.Other); err != nil && len(s.purpose.Split) > 0 {
 		return s, err
 	}
-	if cmd.Shares != "" {
-		s.purpose.Shares = strings.ToLower(strings.TrimSpace(cmd.Shares))
+	if purpose.Shares != "" {
+		s.purpose.Shares = strings.ToLower(strings.TrimSpace(purpose.Shares))
 	}
-	if cmd.Returned && l.KindOf(s.Other) != ledger.OwnerSupplier && l.KindOf(s.Other) != ledger.OwnerPay {
+	if purpose.Returned && l.KindOf(s.Other) != ledger.OwnerSupplier && l.KindOf(s.Other) != ledger.OwnerPay {
 		if s.purpose.Returns, err = findReturned(a, k, s.Other); err != nil {
 			return s, err
 		}
@@ -94,21 +94,21 @@ func readSide(a *command.Author, k bank.Key, s side, other string, cmd EntryPurp
 	return s, nil
 }
 
-// keepForMember completes w, so that a purchase of shares or a returned debit stays one when it moves to another
+// keepForMember completes purpose, so that a purchase of shares or a returned debit stays one when it moves to another
 // member. Naming the same member again makes it an ordinary top-up or payout.
-func keepForMember(a *command.Author, k bank.Key, was side, other string, cmd EntryPurpose) EntryPurpose {
+func keepForMember(a *command.Author, k bank.Key, was side, other string, purpose EntryPurpose) EntryPurpose {
 	id, _ := view.FindAccount(a.State, other)
 	m, ok := a.State.People.Members.Get(id)
-	if !ok || id == was.Other || cmd.Shares != "" || cmd.Returned {
-		return cmd
+	if !ok || id == was.Other || purpose.Shares != "" || purpose.Returned {
+		return purpose
 	}
 	if m.Full() {
-		cmd.Shares = was.purpose.Shares
+		purpose.Shares = was.purpose.Shares
 	}
 	if was.purpose.Returns != (record.ID{}) {
-		_, cmd.Returned = a.State.Bank.Returnable(k, id)
+		_, purpose.Returned = a.State.Bank.Returnable(k, id)
 	}
-	return cmd
+	return purpose
 }
 
 // readPays returns the debts that the line k names once its side changes from was to s. The user chose debts.

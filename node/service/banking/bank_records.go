@@ -19,9 +19,9 @@ func BookRecords(b bank.BookBody) []command.Unsigned {
 
 // BookLine signs one line, after the document with its description and receipts.
 func BookLine(
-	a *command.Author, account record.ID, line bank.LineBody, p bank.Purpose, cmd payments.Attached,
+	a *command.Author, account record.ID, line bank.LineBody, p bank.Purpose, attached payments.Attached,
 ) ([]command.Unsigned, error) {
-	return payments.WithAttached(a, cmd, p.Document, bank.KindBook, func(doc record.ID) any {
+	return payments.WithAttached(a, attached, p.Document, bank.KindBook, func(doc record.ID) any {
 		b := bank.BookBody{Account: account}
 		p.Document = doc
 		b.Add(line, p)

@@ -96,10 +96,10 @@ func (cmd ReverseBookEntry) Records(a *command.Author) ([]command.Unsigned, erro
 	if err != nil {
 		return nil, err
 	}
-	return payments.WithAttached(a, payments.Described(cmd.Reason), record.ID{}, bank.KindCorrect,
-		func(doc record.ID) any {
-			return bank.CorrectBody{Target: id, Reverse: true, Purpose: bank.Purpose{Document: doc}}
-		})
+	body := func(doc record.ID) any {
+		return bank.CorrectBody{Target: id, Reverse: true, Purpose: bank.Purpose{Document: doc}}
+	}
+	return payments.WithAttached(a, payments.Described(cmd.Reason), record.ID{}, bank.KindCorrect, body)
 }
 
 // ReviewBookEntry gives the second signature for a correction or an entry between categories, or discards it.

@@ -74,7 +74,7 @@ func (cmd IssueInvoice) Records(a *command.Author) ([]command.Unsigned, error) {
 	return issue(a, p, err)
 }
 
-// issue returns the statements of an invoice or a credit note. A missing role takes precedence over err.
+// issue returns the records of an invoice or a credit note. A missing role takes precedence over err.
 func issue(a *command.Author, p PreparedInvoice, err error) ([]command.Unsigned, error) {
 	if err := cmp.Or(checkBiller(a), err); err != nil {
 		return nil, err
@@ -89,7 +89,7 @@ func checkBiller(a *command.Author) error {
 	return nil
 }
 
-// Prepare returns the invoice that w would issue. It fails only for what the user typed.
+// Prepare returns the invoice that cmd would issue. It fails only for what the user typed.
 func (cmd IssueInvoice) Prepare(v *view.View) (p PreparedInvoice, err error) {
 	if err := cmd.checkLineCount(); err != nil {
 		return p, err
@@ -153,8 +153,8 @@ func (cmd IssueInvoice) checkLineCount() error {
 	return nil
 }
 
-func (cmd InvoiceLine) isOmitted() bool {
-	n, _, err := readBilledQuantity(cmd.Quantity)
+func (in InvoiceLine) isOmitted() bool {
+	n, _, err := readBilledQuantity(in.Quantity)
 	return n == 0 && err == nil
 }
 
@@ -297,14 +297,14 @@ func (cmd IssueInvoice) readDays(x InvoiceDraft, body *invoice.IssueBody) error 
 }
 
 // read returns the line, with the defaults of a draft.
-func (cmd InvoiceLine) read(a *command.Author, x InvoiceDraft) (l invoice.Line, err error) {
-	if l.Quantity, l.Time, err = readBilledQuantity(cmd.Quantity); err != nil {
+func (in InvoiceLine) read(a *command.Author, x InvoiceDraft) (l invoice.Line, err error) {
+	if l.Quantity, l.Time, err = readBilledQuantity(in.Quantity); err != nil {
 		return l, err
 	}
 	var errs [5]error
-	l.First, errs[0] = command.ReadDayOr(cmd.From, 0)
-	l.Last, errs[1] = command.ReadDayOr(cmd.Until, l.First)
-	usual := UsualLine(a.View, x, text.Line(cmd.Text), cmp.Or(l.Last, x.DayOfPrice(text.Line(cmd.Text))))
+	l.First, errs[0] = command.ReadDayOr(in.From, 0)
+	l.Last, errs[1] = command.ReadDayOr(in.Until, l.First)
+	usual := UsualLine(a.View, x, text.Line(in.Text), cmp.Or(l.Last, x.DayOfPrice(text.Line(in.Text))))
 	l.Text = usual.Text
 	l.Price = usual.Price
 	l.Fine = usual.Fine
@@ -314,13 +314,13 @@ func (cmd InvoiceLine) read(a *command.Author, x InvoiceDraft) (l invoice.Line, 
 		l.Price = cmp.Or(l.Price, x.Client.RateOn(cmp.Or(l.First, x.Through)))
 	}
 	switch {
-	case strings.TrimSpace(cmd.Price) != "":
-		l.Price, l.Fine, errs[2] = readUnitPrice(a, cmd.Price, x.Client.Unit)
+	case strings.TrimSpace(in.Price) != "":
+		l.Price, l.Fine, errs[2] = readUnitPrice(a, in.Price, x.Client.Unit)
 	case l.Price == 0:
-		return l, reason.New("billing/no-price", x.Client.ID, cmp.Or(l.Text, cmd.Quantity))
+		return l, reason.New("billing/no-price", x.Client.ID, cmp.Or(l.Text, in.Quantity))
 	}
-	if strings.TrimSpace(cmd.Tax) != "" {
-		l.Rate, errs[3] = accounts.FindTaxRate(a.State, cmd.Tax)
+	if strings.TrimSpace(in.Tax) != "" {
+		l.Rate, errs[3] = accounts.FindTaxRate(a.State, in.Tax)
 	}
 	if l.Quantity > 0 && l.Price > 0 { // a deduction repeats what was charged before
 		l.UsualPrice, l.UsualRate = l.Price == usual.Price && l.Fine == usual.Fine, l.Rate == usual.Rate
@@ -385,7 +385,7 @@ type PreparedInvoices struct {
 	Problem *reason.Reason // what keeps all of them from being issued, or nil
 }
 
-// Prepare returns all drafts. Those that w leaves out have a problem.
+// Prepare returns all drafts. Those that cmd leaves out have a problem.
 func (cmd IssueInvoices) Prepare(v *view.View) (out PreparedInvoices, err error) {
 	a := &command.Author{View: v}
 	out.Through, err = readDayOrMonth(cmd.Through, UsualBillingDay(v))

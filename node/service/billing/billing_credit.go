@@ -35,7 +35,7 @@ func (cmd CreditInvoice) Records(a *command.Author) ([]command.Unsigned, error) 
 	return issue(a, p, err)
 }
 
-// Prepare returns the credit note that w would issue.
+// Prepare returns the credit note that cmd would issue.
 func (cmd CreditInvoice) Prepare(v *view.View) (p PreparedInvoice, err error) {
 	a := &command.Author{View: v}
 	inv, unknown := debts.FindInvoice(v.State, cmd.Invoice)

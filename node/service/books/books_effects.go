@@ -65,8 +65,10 @@ func levyFields() []command.Field {
 		},
 			"[,RATE", readLevyRate),
 		command.Offering(payments.FundChoices, command.BodyField(
-			command.FormField{Name: "fund", Input: command.InputOne, Optional: true,
-				Label: reason.New("form/levy-fund")}, "[,FUND",
+			command.FormField{
+				Name: "fund", Input: command.InputOne, Optional: true, Label: reason.New("form/levy-fund"),
+			},
+			"[,FUND",
 			func(a *command.Author, typed string, _ command.Values, b *period.LevyBody) (err error) {
 				if b.Kind != "" {
 					b.Fund, err = payments.FundOrTreasury(a, typed)
@@ -200,8 +202,9 @@ func readLevyRate(a *command.Author, typed string, v command.Values, b *period.L
 
 func capitalFields() []command.Field {
 	return []command.Field{
-		command.BodyField(command.FormField{Name: "code", Input: command.InputLine,
-			Label: reason.New("form/share-code")}, ",CLASS",
+		command.BodyField(
+			command.FormField{Name: "code", Input: command.InputLine, Label: reason.New("form/share-code")},
+			",CLASS",
 			func(_ *command.Author, typed string, _ command.Values, b *period.CapitalBody) error {
 				b.Code = period.ShareCode(strings.ToLower(typed))
 				return nil
@@ -358,8 +361,9 @@ func estateFields() []command.Field {
 					command.Choice{Value: u.Code, Name: u.Code, Selected: len(v.State.People.Units) == 1})
 			}
 			return choices
-		}, command.BodyField(command.FormField{Name: "unit", Input: command.InputSelect,
-			Label: reason.New("form/estate-unit")}, ",UNIT",
+		}, command.BodyField(
+			command.FormField{Name: "unit", Input: command.InputSelect, Label: reason.New("form/estate-unit")},
+			",UNIT",
 			func(a *command.Author, typed string, _ command.Values, b *period.EstateBody) error {
 				u, err := view.FindUnit(a.State, typed)
 				b.Unit = u.Code
@@ -367,8 +371,9 @@ func estateFields() []command.Field {
 			})),
 		command.Offering(func(v *view.View) []command.Choice {
 			return append([]command.Choice{{Value: writeOff, Label: reason.New("form/write-off")}}, recipients(v)...)
-		}, command.BodyField(command.FormField{Name: "to", Input: command.InputSelect,
-			Label: reason.New("form/estate-to")}, ",write-off|TO",
+		}, command.BodyField(
+			command.FormField{Name: "to", Input: command.InputSelect, Label: reason.New("form/estate-to")},
+			",write-off|TO",
 			func(a *command.Author, typed string, _ command.Values, b *period.EstateBody) (err error) {
 				switch typed {
 				case "":

@@ -12,6 +12,7 @@ import (
 	"coop/node/view"
 )
 
+// The kinds of a treasurer's tasks.
 const (
 	TaskPayExpense   view.TaskKind = "pay-expense"   // pay an approved expense from the treasury
 	TaskFinalBalance view.TaskKind = "final-balance" // settle the balance of a former member

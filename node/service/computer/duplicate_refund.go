@@ -42,9 +42,8 @@ func lostRefunds(v *view.View) (all []lostRefund) {
 
 // lostRefundTasks asks about the copy that counts. The refund may have meant the slip itself, or only its duplicate.
 func lostRefundTasks(v *view.View) (tasks []view.Task) {
-	for _, r := range view.Derive(v, "lost refunds", v.State.Acts.Problems.Identity(), func() []lostRefund {
-		return lostRefunds(v)
-	}) {
+	find := func() []lostRefund { return lostRefunds(v) }
+	for _, r := range view.Derive(v, "lost refunds", v.State.Acts.Problems.Identity(), find) {
 		p, counts := v.State.Ledger.CopyOf(r.slip)
 		mine := v.PaysFor(p.From) || v.PaysFor(p.To) || v.State.People.Slots(r.Device).Member == v.Me.ID
 		if counts && mine && !v.State.Ledger.Returned.Has(p.ID) {

@@ -48,9 +48,8 @@ func overtakenRecords(v *view.View) (all []*record.Record) {
 }
 
 func enterAgainTasks(v *view.View) (list view.TaskList) {
-	for _, r := range view.Derive(v, "overtaken records", v.State.Acts.Problems.Identity(), func() []*record.Record {
-		return overtakenRecords(v)
-	}) {
+	find := func() []*record.Record { return overtakenRecords(v) }
+	for _, r := range view.Derive(v, "overtaken records", v.State.Acts.Problems.Identity(), find) {
 		author := v.State.People.Slots(r.Device).Member
 		if (author != v.Me.ID && !v.Me.Holds(member.Treasurer)) || v.Now.Sub(time.UnixMilli(r.Time)) > maxOvertakenAge {
 			continue

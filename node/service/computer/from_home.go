@@ -10,7 +10,7 @@ import (
 
 const bytesPerMB = 1_000_000
 
-// Health says whether a message is good news.
+// Health says whether a status message reports success, a fault, or neither.
 type Health int
 
 // The values of [Health].

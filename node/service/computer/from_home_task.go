@@ -32,8 +32,8 @@ var FromHomeSubject = view.Subject{
 // syncFromHomeTasks makes the offer until it is dismissed once.
 func syncFromHomeTasks(v *view.View) (list view.TaskList) {
 	hasLooked := !v.Since.IsZero() && v.Now.Sub(v.Since) >= connectGrace
-	if !hasLooked || v.Sample || slices.ContainsFunc(v.Peers,
-		func(p replica.Peer) bool { return peers.IsOtherPerson(v, p) }) || peers.Solitary(v) {
+	isOtherPerson := func(p replica.Peer) bool { return peers.IsOtherPerson(v, p) }
+	if !hasLooked || v.Sample || slices.ContainsFunc(v.Peers, isOtherPerson) || peers.Solitary(v) {
 		return list
 	}
 	if !isUnsyncedFor(v, offerFromHomeAfter) {

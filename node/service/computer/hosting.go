@@ -53,12 +53,11 @@ func fixHostTasks(v *view.View) (list view.TaskList) {
 }
 
 func expelHostTasks(v *view.View) (list view.TaskList) {
-	roll := v.State.People
-	if !v.Me.Full() || !roll.Amended.Has(member.HostName) {
+	if !v.Me.Full() || !v.State.People.Amended.Has(member.HostName) {
 		return list
 	}
 	current, _ := AlwaysOn(v)
-	for id, m := range roll.Members.All() {
+	for id, m := range v.State.People.Members.All() {
 		if m.Status == member.StatusArchive && id != current.ID && !people.StatusUnderVote(v, id) &&
 			joinedAsHost(v, id) {
 			list.Add(view.Task{
@@ -181,8 +180,8 @@ func AppAddressAt(name string) string { return "https://" + name + "/" }
 // HostAway returns a warning if the co-op has an always-on node and this device is not connected to it.
 func HostAway(v *view.View) *reason.Reason {
 	m, ok := AlwaysOn(v)
-	if !ok || m.ID == v.Me.ID ||
-		slices.ContainsFunc(m.Devices, func(device record.Key) bool { return peers.Connected(v, device) }) {
+	isConnected := func(device record.Key) bool { return peers.Connected(v, device) }
+	if !ok || m.ID == v.Me.ID || slices.ContainsFunc(m.Devices, isConnected) {
 		return nil
 	}
 	return reason.New("host/unreachable", v.State.People.Bylaws.Text(member.HostName))

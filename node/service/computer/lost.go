@@ -45,7 +45,7 @@ func isPaidAgain(v *view.View, l peers.LostAct, p view.RevertedPayment, matched 
 	return false
 }
 
-// lostPaymentTasks returns the source of [TaskPayAgain] or [TaskRequestAgain]. A thief may have made the payment, so
+// lostPaymentTasks returns the finder of [TaskPayAgain] or [TaskRequestAgain]. A thief may have made the payment, so
 // nothing is repeated automatically.
 func lostPaymentTasks(kind view.TaskKind) func(*view.View) view.TaskList {
 	return func(v *view.View) (list view.TaskList) {

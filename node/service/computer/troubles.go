@@ -30,7 +30,7 @@ const TroubleAutomerge coop.TroubleKind = "automerge"
 type Signed struct {
 	*record.Record
 	Held    bool          // false if a peer only showed its header as proof
-	Batch   int           // its batch in the minutes, or 0 if it is not committed; see [coop.Coop.Place]
+	Batch   int           // its batch in the log, or 0 if it is not committed; see [coop.Coop.Place]
 	Problem reason.Reason // why it was rejected, or zero
 }
 

@@ -279,8 +279,8 @@ func (cmd ReceiveDeal) Records(a *command.Author) ([]command.Unsigned, error) {
 	if err == nil && d.Recipient() == a.Me.ID && d.Is(deal.Accepted, deal.Delivered) {
 		err = payments.CheckOffline(a, d.Unit, StillNeeded(a.View, d))
 	}
-	return command.FieldRecord(deal.KindReceive,
-		deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(cmd.Note)}), err
+	body := deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(cmd.Note)}
+	return command.FieldRecord(deal.KindReceive, body), err
 }
 
 // SettleDeal proposes what is paid for a disputed deal. It is paid once both parties name the same amount.
@@ -298,6 +298,6 @@ func (cmd SettleDeal) Records(a *command.Author) ([]command.Unsigned, error) {
 			err = reason.New("deal/no-offer", d.Sum(d.Reserved))
 		}
 	}
-	return command.FieldRecord(deal.KindSettle, deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(cmd.Note)}),
-		err
+	body := deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(cmd.Note)}
+	return command.FieldRecord(deal.KindSettle, body), err
 }

@@ -18,7 +18,8 @@ import (
 	"coop/node/view"
 )
 
-const TaskSettle view.TaskKind = "settle" // resolve conflicting edits of a listing
+// TaskSettle asks the user to resolve conflicting edits of a listing.
+const TaskSettle view.TaskKind = "settle"
 
 // ListingSubject is the [view.Subject] of listings and comments.
 var ListingSubject = view.Subject{
@@ -35,6 +36,7 @@ func settleTasks(v *view.View) (list view.TaskList) {
 	return list
 }
 
+// HasListing reports whether the user may have a listing, open or closed. See [view.MayHave].
 func HasListing(v *view.View) bool {
 	return view.MayHave(v.State.Listings.All(), func(_ record.ID, l listing.Listing) bool { return l.Owner == v.Me.ID })
 }

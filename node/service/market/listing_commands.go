@@ -91,7 +91,7 @@ func (cmd AddListing) Records(a *command.Author) (_ []command.Unsigned, err erro
 	return CreateListing(a, d)
 }
 
-// CreateListing returns the statement that creates d, whose price must already be
+// CreateListing returns the record that creates d, whose price must already be
 // normalized.
 func CreateListing(a *command.Author, d listing.Draft) ([]command.Unsigned, error) {
 	if err := checkExpiry(a, d, listing.Draft{}); err != nil {
@@ -157,7 +157,7 @@ type EditListing struct {
 	Shared *bool `json:"shared,omitempty"` // whether the other co-ops of the network see it
 }
 
-// revise returns l with the command's changes. It leaves in w only the fields that the user changed.
+// revise returns l with the command's changes. It leaves in cmd only the fields that the user changed.
 func (cmd *EditListing) revise(a *command.Author, l listing.Listing) (d listing.Draft, err error) {
 	if cmd.Restore != "" {
 		cmd.Listing, err = listingAt(a, l.ID, cmd.Restore, cmd.Base, cmd.Keep)
@@ -189,7 +189,7 @@ func (cmd *EditListing) revise(a *command.Author, l listing.Listing) (d listing.
 	return d, checkExpiry(a, d, was)
 }
 
-// takeOver returns the statement that posts d in the place of a listing that someone else posted for a member.
+// takeOver returns the record that posts d in the place of a listing that someone else posted for a member.
 func takeOver(a *command.Author, l listing.Listing, d listing.Draft) ([]command.Unsigned, error) {
 	d.Tags = slices.DeleteFunc(slices.Clone(d.Tags), func(tag string) bool {
 		return listing.IsCopyTag(tag) || tag == view.TagFor(a.Me.ID)

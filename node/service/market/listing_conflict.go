@@ -21,9 +21,8 @@ type Unsettled struct {
 // UnsettledListings returns the user's listings with conflicting edits, latest first.
 func UnsettledListings(v *view.View) []Unsettled {
 	v = v.Own()
-	return slices.Clone(view.Derive(v, "unsettled listings", v.Coop.Changed(), func() []Unsettled {
-		return findUnsettled(v)
-	}))
+	find := func() []Unsettled { return findUnsettled(v) }
+	return slices.Clone(view.Derive(v, "unsettled listings", v.Coop.Changed(), find))
 }
 
 func findUnsettled(v *view.View) (all []Unsettled) {

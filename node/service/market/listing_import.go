@@ -68,7 +68,7 @@ func (cmd Import) Records(a *command.Author) ([]command.Unsigned, error) {
 	return all, err
 }
 
-// Plan returns the statements of the import and its summary. If rows cannot be parsed,
+// Plan returns the records of the import and its summary. If rows cannot be parsed,
 // the summary's table holds their errors.
 func (cmd Import) Plan(a *command.Author) (all []command.Unsigned, out Imported, err error) {
 	list, err := pricelist.Read(cmd.File, view.Units(a.State), pricelist.Options{
@@ -102,7 +102,7 @@ func (cmd Import) Plan(a *command.Author) (all []command.Unsigned, out Imported,
 	return all, out, nil
 }
 
-// importRow appends to all the statement that updates l from the row, if one is needed,
+// importRow appends to all the record that updates l from the row, if one is needed,
 // or that creates a listing if l is nil.
 func importRow(
 	a *command.Author, row listing.Row, l *listing.Listing, all []command.Unsigned, out *Imported,

@@ -86,8 +86,8 @@ func (cmd AnswerNetworkRequest) Records(a *command.Author) ([]command.Unsigned, 
 	case 0:
 		return nil, reason.New("outside/no-request")
 	case 1:
-		return command.FieldRecord(network.KindAnswer, network.AnswerBody{Request: found[0].ID, Decline: cmd.Decline}),
-			nil
+		body := network.AnswerBody{Request: found[0].ID, Decline: cmd.Decline}
+		return command.FieldRecord(network.KindAnswer, body), nil
 	}
 	return nil, reason.New("id/several", cmd.Request, len(found))
 }

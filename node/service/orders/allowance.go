@@ -79,6 +79,7 @@ func CostPurpose(v *view.View, c allowance.Cost) *reason.Reason {
 	return reason.New("allowance/refund", c.To, item.Title)
 }
 
+// CostAmount returns the amount of a cost with its unit.
 func CostAmount(c allowance.Cost) reason.Amount { return reason.Amount{N: c.Amount, Unit: c.Unit} }
 
 // UnpaidCost says that the latest cost of an order or a shelf booking that is still unpaid is waiting or was

@@ -113,9 +113,9 @@ func findByNumber(a *command.Author, b invoice.EnterBody, typed string) invoice.
 	return of
 }
 
-// invoiceRecords returns the record of an invoice, after a new document if w changes that of b.
-func invoiceRecords(a *command.Author, cmd payments.Attached, b invoice.EnterBody) ([]command.Unsigned, error) {
-	return payments.WithAttached(a, cmd, b.Document, invoice.KindEnter, func(doc record.ID) any {
+// invoiceRecords returns the record of an invoice, after a new document if attached changes that of b.
+func invoiceRecords(a *command.Author, attached payments.Attached, b invoice.EnterBody) ([]command.Unsigned, error) {
+	return payments.WithAttached(a, attached, b.Document, invoice.KindEnter, func(doc record.ID) any {
 		b.Document = doc
 		return b
 	})

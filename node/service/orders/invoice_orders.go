@@ -115,7 +115,7 @@ func InvoiceDoubt(v *view.View, inv invoice.Invoice, isNew bool) *reason.Reason 
 	return reason.New("invoice/orders-owed", titles, reason.Amount{N: sum, Unit: inv.Unit})
 }
 
-// comesOnTop reports whether the author of any version of v has said that it repeats nothing.
+// comesOnTop reports whether the author of any version of inv has said that it repeats nothing.
 func comesOnTop(v *view.View, inv invoice.Invoice) bool {
 	for version := range v.State.Invoices.Versions(inv) {
 		if ref, held := v.Coop.History().Find(version.Record); held {
@@ -176,7 +176,7 @@ func (cmd BookInvoice) coveredOrders(a *command.Author, b invoice.EnterBody) (al
 	return all
 }
 
-// fitsOrder reports whether the category and the fund of w are those of an order, if it has any.
+// fitsOrder reports whether the category and the fund of cmd are those of an order, if it has any.
 func (cmd BookInvoice) fitsOrder(a *command.Author, id record.ID) bool {
 	o, _ := a.State.Orders.Orders.Get(id)
 	typed := strings.TrimSpace(*cmp.Or(cmd.Category, new("")))
@@ -187,7 +187,7 @@ func (cmd BookInvoice) fitsOrder(a *command.Author, id record.ID) bool {
 	return cmd.Fund == "" || fund == o.Fund
 }
 
-// correctForOrders corrects an invoice that has orders, unless w changes something that only others have.
+// correctForOrders corrects an invoice that has orders, unless cmd changes something that only others have.
 func (cmd BookInvoice) correctForOrders(a *command.Author, old invoice.Invoice) ([]command.Unsigned, error) {
 	if cmd.Party != "" || cmd.Reduces != nil || !cmd.fitsOrder(a, old.Parts[0].Order) ||
 		(cmd.Credit && cmd.Total == "") {
@@ -196,7 +196,7 @@ func (cmd BookInvoice) correctForOrders(a *command.Author, old invoice.Invoice) 
 	return cmd.forOrders(nil).Records(a)
 }
 
-// forOrders returns w as an invoice for orders.
+// forOrders returns cmd as an invoice for orders.
 func (cmd BookInvoice) forOrders(orders []InvoicedOrder) EnterInvoice {
 	e := EnterInvoice{
 		Corrects: cmd.Corrects, Version: cmd.Version, Orders: orders, Credit: cmd.Credit, Number: cmd.Number,

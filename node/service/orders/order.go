@@ -87,11 +87,12 @@ func hasOrderHistory(v *view.View, p menu.Part) bool {
 		(HasEverOrdered(v) || view.NotEmpty(s.Orders.UnpaidDebts(me)) || view.NotEmpty(s.Orders.StandingOf(me)))
 }
 
+// HasEverOrdered reports whether the user may have taken part in any order. See [view.MayHave].
 func HasEverOrdered(v *view.View) bool {
 	return view.MayHave(v.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return takesPart(v, o) })
 }
 
-// OrderTasks returns a source that asks task about each order in progress, and keeps the tasks with a sentence.
+// OrderTasks returns a task finder that asks task about each order in progress, and keeps the tasks with a sentence.
 func OrderTasks(task func(*view.View, order.Order) view.Task) func(*view.View) view.TaskList {
 	return func(v *view.View) (list view.TaskList) {
 		for o := range v.State.Orders.Active() {

@@ -109,7 +109,8 @@ func GoodsPaidFor(v *view.View, p ledger.Payment) (names []string) {
 	return names
 }
 
-const MaxApartSaves = 300 // how many of each device's latest records are loaded to compare baskets
+// MaxApartSaves is how many of each device's latest records are loaded to find concurrent saves of a basket.
+const MaxApartSaves = 300
 
 // LastBasketSave returns the latest record with which this device changed the basket of [view.View.Me] in an order, or
 // zero if there is none.

@@ -38,6 +38,8 @@ func (cmd CollectOrder) Records(a *command.Author) (all []command.Unsigned, err 
 	return all, nil
 }
 
+// Ticks returns the records that mark the baskets of cmd.Who in o as collected, or undo that. It skips those that are
+// marked so already.
 func (cmd CollectOrder) Ticks(v *view.View, o order.Order) (all []command.Unsigned, err error) {
 	orders := &v.State.Orders
 	allocation := orders.Allocate(o)

@@ -210,8 +210,8 @@ type WaiveDebt struct {
 
 func (cmd WaiveDebt) Records(a *command.Author) ([]command.Unsigned, error) {
 	d, err := FindDebt(a.State, cmd.Debt)
-	return command.FieldRecord(order.KindWaive, order.WaiveBody{Order: d.Order, Debt: d.ID, Note: text.Line(cmd.Note)}),
-		err
+	body := order.WaiveBody{Order: d.Order, Debt: d.ID, Note: text.Line(cmd.Note)}
+	return command.FieldRecord(order.KindWaive, body), err
 }
 
 // dropOwed returns the records that stop asking a member for a higher price of the goods that a credit refunds. The

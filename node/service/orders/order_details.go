@@ -124,6 +124,7 @@ func (cmd SetSupplierNote) Records(a *command.Author) (all []command.Unsigned, e
 
 var emailAddress = lazy.Regexp(`^[^\s@<>,;]{1,64}@[^\s@<>,;]{1,180}\.\pL{2,}$`)
 
+// IsBlank reports whether s is empty or only white space.
 func IsBlank(s string) bool { return strings.TrimSpace(s) == "" }
 
 func detailsRecord(supplier record.ID, a order.Article, d order.Details) []command.Unsigned {

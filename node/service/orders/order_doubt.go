@@ -39,7 +39,7 @@ func (b BasketDraft) Doubts() (all []*reason.Reason) {
 }
 
 // Doubts returns a question about each new weight, quantity and price that is far above what was ordered, and about
-// the weights that w discards. It has none if w is invalid.
+// the weights that cmd discards. It has none if cmd is invalid.
 func (cmd DeliverOrder) Doubts(v *view.View) (all []*reason.Reason) {
 	o, finder, err := orderIn(v, cmd.Order, order.Closed, order.Delivered)
 	if err != nil {
@@ -106,7 +106,7 @@ func changesInvoice(lot *order.Lot, w order.Weight) bool {
 	return c.Customer && c.Collected && w.Grams != known
 }
 
-// Doubts names each article whose pieces must be measured again after w. It has none if w is invalid.
+// Doubts names each article whose pieces must be measured again after cmd. It has none if cmd is invalid.
 func (cmd HandOut) Doubts(v *view.View) []*reason.Reason {
 	o, body, err := cmd.resolve(v)
 	if err != nil {
@@ -116,7 +116,7 @@ func (cmd HandOut) Doubts(v *view.View) []*reason.Reason {
 	return lost
 }
 
-// Doubts names the other people who would get less because of w. It has none if w is invalid.
+// Doubts names the other people who would get less because of cmd. It has none if cmd is invalid.
 func (cmd EnterBasket) Doubts(v *view.View) []*reason.Reason {
 	o, _ := FindOrder(v.State, cmd.Order)
 	who, _ := FindBasketOwner(v, o, cmd.Who)
@@ -145,7 +145,7 @@ func (cmd EnterBasket) Doubts(v *view.View) []*reason.Reason {
 	return []*reason.Reason{reason.New("order/doubt-takes", losses)}
 }
 
-// Doubts names the articles that undoing a tick would share out differently. It has none if w is invalid.
+// Doubts names the articles that undoing a tick would share out differently. It has none if cmd is invalid.
 func (cmd CollectOrder) Doubts(v *view.View) (all []*reason.Reason) {
 	if !cmd.Undo {
 		return nil
@@ -163,7 +163,7 @@ func (cmd CollectOrder) Doubts(v *view.View) (all []*reason.Reason) {
 	return all
 }
 
-// Doubts warns if baskets or standing orders would lose the article. It has none if w is invalid.
+// Doubts warns if baskets or standing orders would lose the article. It has none if cmd is invalid.
 func (cmd EditCatalogueArticle) Doubts(v *view.View) []*reason.Reason {
 	supplier, _ := FindSupplier(v, cmd.Supplier)
 	before, unknown := FindInCatalogue(v.State, supplier, cmd.Article)
@@ -176,7 +176,7 @@ func (cmd EditCatalogueArticle) Doubts(v *view.View) []*reason.Reason {
 	return []*reason.Reason{reason.New("order/doubt-size", before.Name)}
 }
 
-// Doubts names each article that members or customers would lose from an open order. It has none if w is invalid.
+// Doubts names each article that members or customers would lose from an open order. It has none if cmd is invalid.
 func (cmd RemoveCatalogueArticles) Doubts(v *view.View) (all []*reason.Reason) {
 	change, err := cmd.change(&command.Author{View: v})
 	if err != nil {

@@ -76,7 +76,7 @@ func describeLateGoods(name string, quantity int64, inGrams bool) *reason.Reason
 	return reason.New("order/late-count", name, quantity)
 }
 
-// LateFigures describes the quantities and prices in such a correction.
+// LateFigures describes the quantities and prices in a buyer's correction that arrived after its order was settled.
 func LateFigures(v *view.View, r *record.Record) (o order.Order, all []*reason.Reason) {
 	id, _ := order.NamedBy(r)
 	o, _ = v.State.Orders.Orders.Get(id)

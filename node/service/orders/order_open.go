@@ -39,7 +39,7 @@ func (cmd OpenOrder) Records(a *command.Author) ([]command.Unsigned, error) {
 	return all, err
 }
 
-// Plan returns the statements that open the orders, and their summary.
+// Plan returns the records that open the orders, and their summary.
 func (cmd OpenOrder) Plan(a *command.Author) (all []command.Unsigned, out Stocking, err error) {
 	if err := checkBuyer(a); err != nil {
 		return nil, out, err
@@ -182,7 +182,7 @@ func (cmd OpenOrder) body(a *command.Author, list supplierList, several bool) (b
 	return b, checkPickupOrder(b.ClosesAt, b.Pickup)
 }
 
-// opening returns the statements that open one order. An order from a price list offers only what the list has, so if
+// opening returns the records that open one order. An order from a price list offers only what the list has, so if
 // it refers to the catalogue, the catalogue's other articles are withdrawn from it.
 func (cmd OpenOrder) opening(a *command.Author, list supplierList, b order.OpenBody) []command.Unsigned {
 	if !b.Catalogue {
@@ -219,7 +219,7 @@ func (cmd OpenOrder) unlistedCodes(a *command.Author, list supplierList) (codes 
 	return codes
 }
 
-// openWith returns the statement that opens an order, followed by n of another kind whose bodies name that order.
+// openWith returns the record that opens an order, followed by n of another kind whose bodies name that order.
 func openWith(b order.OpenBody, kind string, n int, body func(id record.ID, i int) any) []command.Unsigned {
 	all := command.FieldRecord(order.KindOpen, b)
 	var id record.ID // the first of them follows the opening record, and passes its ID on to the others

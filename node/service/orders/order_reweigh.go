@@ -104,7 +104,7 @@ func (cmd ReweighOrder) Records(a *command.Author) (all []command.Unsigned, err 
 	return all, nil
 }
 
-// Doubts names the weights that are far from those that were charged. It has none if w is invalid.
+// Doubts names the weights that are far from those that were charged. It has none if cmd is invalid.
 func (cmd ReweighOrder) Doubts(v *view.View) (all []*reason.Reason) {
 	_, portions, _ := cmd.resolve(v)
 	for _, p := range portions {

@@ -65,7 +65,7 @@ func seriesBefore(v *view.View, o order.Order, edit history.Ref) string {
 // standingSince returns who has a standing order in the series of o that they signed without knowing of a record.
 func standingSince(v *view.View, o order.Order, since history.Ref) (members []record.ID) {
 	h, renewed := v.Coop.History(), map[record.ID]bool{}
-	for ref := since + 1; int(ref) < h.Len(); ref++ { // since is recent enough to be news
+	for ref := since + 1; int(ref) < h.Len(); ref++ { // since is recent enough for a notification
 		if kind := h.At(ref).Kind; kind != order.KindStanding && kind != coop.KindOnBehalf {
 			continue
 		}

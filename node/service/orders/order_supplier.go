@@ -19,7 +19,7 @@ func FindSupplierIn(s *coop.State, typed string) (order.Supplier, error) {
 	return order.Supplier{}, reason.New("supplier/none", typed)
 }
 
-// FindSupplier is like the function [FindSupplierIn], and also accepts the ID of the record that added the supplier.
+// FindSupplier is like [FindSupplierIn], and also accepts the ID of the record that added the supplier.
 func FindSupplier(v *view.View, typed string) (order.Supplier, error) {
 	supplier, err := FindSupplierIn(v.State, typed)
 	if err == nil {

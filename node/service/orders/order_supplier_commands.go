@@ -69,7 +69,7 @@ func (cmd ImportCatalogue) Records(a *command.Author) ([]command.Unsigned, error
 	return all, err
 }
 
-// Plan returns the statements of the import and its summary.
+// Plan returns the records of the import and its summary.
 func (cmd ImportCatalogue) Plan(a *command.Author) (all []command.Unsigned, out Stocking, err error) {
 	if err := checkBuyer(a); err != nil {
 		return nil, out, err
@@ -188,7 +188,7 @@ func pickExamples(articles []order.Article) (some []order.Article) {
 	return some
 }
 
-// findSame returns the codes of the articles that w.Same names, by supplier.
+// findSame returns the codes of the articles that cmd.Same names, by supplier.
 func (cmd ImportCatalogue) findSame(s *coop.State, lists []supplierList) (map[record.ID][]string, error) {
 	same := map[record.ID][]string{}
 	for _, typed := range cmd.Same {

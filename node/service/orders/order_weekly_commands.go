@@ -106,7 +106,7 @@ func (cmd EditOrder) Records(a *command.Author) ([]command.Unsigned, error) {
 	return append(command.FieldRecord(order.KindEdit, b), articles...), err
 }
 
-// applyTo returns terms with the values that w gives.
+// applyTo returns terms with the values that cmd gives.
 func (cmd EditOrder) applyTo(a *command.Author, terms order.EditBody, unit string) (order.EditBody, error) {
 	var errs [6]error
 	if cmd.Markup != nil {

@@ -191,7 +191,7 @@ type TakenItem struct {
 	Quantity string `json:"quantity"` // pieces, or a weight such as "1.5 kg" or "500 g"
 }
 
-// Booking returns the booking that w would make now.
+// Booking returns the booking that cmd would make now.
 func (cmd TakeFromShelf) Booking(s *coop.State) (shelf.Booking, error) {
 	var lines []shelf.TakeLine
 	for _, in := range cmd.Items {

@@ -21,7 +21,7 @@ type Attached struct {
 // Described returns an [Attached] that sets only the description.
 func Described(description string) Attached { return Attached{Description: &description} }
 
-// Apply returns what w makes of the set was. With an error, it still returns all that is well-formed.
+// Apply returns what cmd makes of the set was. With an error, it still returns all that is well-formed.
 func (cmd Attached) Apply(was attachment.Set) (set attachment.Set, err error) {
 	set = was
 	if cmd.Description != nil {
@@ -50,8 +50,8 @@ func hasFile(set attachment.Set, f attachment.File) bool {
 	return slices.ContainsFunc(set.Files, func(o attachment.File) bool { return o.String() == f.String() })
 }
 
-// WithAttached returns an act whose body, a field list, names an attachment document. That is was if w changes
-// nothing, zero if nothing is left, and otherwise a new document, whose statement comes first.
+// WithAttached returns an act whose body, a field list, names an attachment document. That is was if cmd changes
+// nothing, zero if nothing is left, and otherwise a new document, whose record comes first.
 func WithAttached(
 	a *command.Author, cmd Attached, was record.ID, kind string, body func(doc record.ID) any,
 ) ([]command.Unsigned, error) {

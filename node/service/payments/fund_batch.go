@@ -75,6 +75,7 @@ func typedRow(texts map[batchColumn]string) BatchRow {
 	return r
 }
 
+// Text returns the cell of a column without surrounding space, or "" if the row has none.
 func (r BatchRow) Text(c batchColumn) string { return strings.TrimSpace(r.cells[c].Text) }
 
 // unit returns the unit that a row states in its own column, in the format of its amount or beside it, or "".

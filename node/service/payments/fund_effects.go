@@ -26,8 +26,9 @@ var FundEffects = []command.EffectSpec{
 
 func fundFields() []command.Field {
 	return []command.Field{
-		command.BodyField(command.FormField{Name: "name", Input: command.InputLine,
-			Label: reason.New("form/fund-name")}, ",FUND",
+		command.BodyField(
+			command.FormField{Name: "name", Input: command.InputLine, Label: reason.New("form/fund-name")},
+			",FUND",
 			func(a *command.Author, typed string, _ command.Values, b *fund.FundBody) error {
 				b.Name = text.Line(typed)
 				if m, err := view.FindMember(a.State, b.Name); err == nil && text.Same(m.Name, b.Name) {
@@ -56,8 +57,9 @@ func fundFields() []command.Field {
 
 func budgetRoundFields() []command.Field {
 	return []command.Field{
-		command.BodyField(command.FormField{Name: "name", Input: command.InputLine,
-			Label: reason.New("form/round-title")}, ",TITLE",
+		command.BodyField(
+			command.FormField{Name: "name", Input: command.InputLine, Label: reason.New("form/round-title")},
+			",TITLE",
 			func(_ *command.Author, typed string, _ command.Values, b *fund.RoundBody) error {
 				b.Title = text.Line(typed)
 				return nil
@@ -70,8 +72,9 @@ func budgetRoundFields() []command.Field {
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
-		command.BodyField(command.FormField{Name: "until", Input: command.InputLine,
-			Label: reason.New("form/round-until")}, ",LAST-DAY",
+		command.BodyField(
+			command.FormField{Name: "until", Input: command.InputLine, Label: reason.New("form/round-until")},
+			",LAST-DAY",
 			func(a *command.Author, typed string, _ command.Values, b *fund.RoundBody) (err error) {
 				b.ClosesAt, err = a.ReadLastDay(typed, reason.New("round/no-end"))
 				return cmp.Or(err, b.Check())

@@ -80,8 +80,8 @@ type ApproveExpense struct {
 
 func (cmd ApproveExpense) Records(a *command.Author) ([]command.Unsigned, error) {
 	c, err := view.FindExpense(a.State, cmd.Expense)
-	return command.FieldRecord(fund.KindClaimAnswer, fund.AnswerBody{ID: c.ID, Yes: true, Note: text.Line(cmd.Note)}),
-		err
+	body := fund.AnswerBody{ID: c.ID, Yes: true, Note: text.Line(cmd.Note)}
+	return command.FieldRecord(fund.KindClaimAnswer, body), err
 }
 
 // RefuseExpense keeps a claim from being paid, until the user approves it after all.

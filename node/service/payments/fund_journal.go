@@ -79,7 +79,7 @@ func (cmd ProposeJournal) TableWarnings() []*reason.Reason {
 	return t.Warnings
 }
 
-// Doubts warns if w takes money from suspense, whose bank entry could then be assigned a second time.
+// Doubts warns if cmd takes money from suspense, whose bank entry could then be assigned a second time.
 func (cmd ProposeJournal) Doubts(v *view.View) []*reason.Reason {
 	b, _ := cmd.Body(v)
 	for _, leg := range b.Legs {

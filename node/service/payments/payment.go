@@ -17,7 +17,8 @@ import (
 	"coop/node/view"
 )
 
-const TaskConfirm view.TaskKind = "confirm" // answer a payment or a payment request
+// TaskConfirm asks the user to answer a payment or a payment request.
+const TaskConfirm view.TaskKind = "confirm"
 
 // PaymentSubject is the [view.Subject] of payments and payment requests.
 var PaymentSubject = view.Subject{

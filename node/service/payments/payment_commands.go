@@ -69,8 +69,8 @@ func (cmd Pay) Records(a *command.Author) ([]command.Unsigned, error) {
 	}
 	if err == nil {
 		p.amount = fitLimits(&a.State.Acts, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount})
-		err = Offline(a.View, p.unit,
-			costOf(a, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount}))
+		cost := costOf(a, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount})
+		err = Offline(a.View, p.unit, cost)
 	}
 	if err != nil {
 		return nil, err
@@ -87,7 +87,7 @@ func (cmd Pay) PrivateNote(a *command.Author) ([]command.Unsigned, error) {
 	return messages.PrivateNote{Text: cmd.Message, Account: cmd.Who}.Seal(a)
 }
 
-// datePayment returns the statement of a payment or request that states its day.
+// datePayment returns the record of a payment or request that states its day.
 func datePayment(a *command.Author, p payment, from, to record.ID, note, typed string) ([]command.Unsigned, error) {
 	debt := a.State.Ledger.LeaverDebt(a.State.People, ledger.AccountKey{Unit: p.unit, Owner: to})
 	if isGone(a.State, to) && p.amount > debt { // only a slip's review warns that this cannot be refunded

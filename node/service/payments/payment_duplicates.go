@@ -29,7 +29,8 @@ func duplicatePayment(v *view.View, p ledger.Payment) (found ledger.Payment, ok 
 	return DuplicatePaymentOn(v, p, v.Today())
 }
 
-// DuplicatePaymentOn is like [duplicatePayment] for a payment of some day. One that states another day differs.
+// DuplicatePaymentOn returns an open or recent payment that p, which happened on a day, may repeat. It compares them as
+// [duplicatePayment] does, except that one which states another day differs.
 func DuplicatePaymentOn(v *view.View, p ledger.Payment, day bank.Day) (found ledger.Payment, ok bool) {
 	same := func(o ledger.Payment) bool {
 		return o.Asked == p.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount &&

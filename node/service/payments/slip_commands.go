@@ -139,7 +139,7 @@ func (p *SlipPlan) warn(row int, what *reason.Reason) {
 // maxSlipPasses is how often a slip is tried. One that exceeds a limit may fit after the others.
 const maxSlipPasses = 3
 
-// try finds the statements for the slips that are not skipped, the earliest first.
+// try finds the records for the slips that are not skipped, the earliest first.
 func (p *SlipPlan) try(v *view.View) error {
 	var left []*PlannedSlip
 	skipped := 0

@@ -29,13 +29,13 @@ func (l PayList) dueBackPay(slip wage.Slip) int64 {
 
 // misstates reports whether the rates give other parts than a waiting slip states for its work w. A false part would
 // pass as back pay, now or on the next list.
-func (l PayList) misstates(slip wage.Slip, cmd Work) bool {
+func (l PayList) misstates(slip wage.Slip, w Work) bool {
 	if l.Record == (record.ID{}) {
 		return false
 	}
 	booked, _ := l.state.Wages.Booked.Get(l.ID())
 	was, isBooked := booked.SlipOf(slip.Worker)
-	explained := cmd.unrated || ratedPay(slip) == cmd.Earned-cmd.Back || (isBooked && ratedPay(slip) == ratedPay(was))
+	explained := w.unrated || ratedPay(slip) == w.Earned-w.Back || (isBooked && ratedPay(slip) == ratedPay(was))
 	return !explained || slip.Back != l.dueBackPay(slip)
 }
 
@@ -58,8 +58,8 @@ func (l PayList) backPayThrough(last bank.Day) map[record.ID]int64 {
 			if !backdated {
 				continue
 			}
-			if cmd := other.ownWork(slip.Worker); !cmd.unrated {
-				due[slip.Worker] += cmd.Earned - ratedPay(slip)
+			if w := other.ownWork(slip.Worker); !w.unrated {
+				due[slip.Worker] += w.Earned - ratedPay(slip)
 			}
 		}
 	}
@@ -92,10 +92,10 @@ func (l PayList) enteredSlip(worker record.ID) (wage.Slip, bool) {
 // Itemize fills in the parts of a slip's gross pay. A correction counts as a supplement, unless it matches a change of
 // the rates. Pay for hours without a rate counts towards one that is decided later.
 func (l PayList) Itemize(slip wage.Slip) wage.Slip {
-	cmd := l.WorkOf(slip.Worker)
-	slip.Back, slip.Extra = cmd.Back, slip.Gross-cmd.Earned
+	w := l.WorkOf(slip.Worker)
+	slip.Back, slip.Extra = w.Back, slip.Gross-w.Earned
 	was, ok := l.enteredSlip(slip.Worker)
-	if cmd.unrated {
+	if w.unrated {
 		slip.Extra = 0
 	} else if ok && slip.Extra != 0 && slip.Extra != was.Extra {
 		slip.Extra = was.Extra + slip.Gross - was.Gross
@@ -105,8 +105,8 @@ func (l PayList) Itemize(slip wage.Slip) wage.Slip {
 
 // typedBefore returns an earlier month whose hours w adds to or reduces, if its gross pay was typed with a difference
 // in the same direction. That may have settled them already. extra is that difference, or 0.
-func (l PayList) typedBefore(worker record.ID, cmd Work) (m period.Month, extra int64) {
-	for _, item := range cmd.Items {
+func (l PayList) typedBefore(worker record.ID, w Work) (m period.Month, extra int64) {
+	for _, item := range w.Items {
 		if m = year.MonthOf(item.Day); m < l.Month() {
 			earlier, _ := l.state.Wages.Latest(wage.ListID(m))
 			if slip, _ := earlier.SlipOf(worker); slip.Extra != 0 && (slip.Extra < 0) == (item.Minutes < 0) {

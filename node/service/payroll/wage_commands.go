@@ -114,7 +114,7 @@ func (cmd EnterWages) Records(a *command.Author) ([]command.Unsigned, error) {
 	return command.FieldRecord(wage.KindEnter, b), nil
 }
 
-// addedWork returns a worker's further work if w asks for it, or if their gross pay changes by exactly its pay.
+// addedWork returns a worker's further work if cmd asks for it, or if their gross pay changes by exactly its pay.
 func (cmd EnterWages) addedWork(l PayList, slip wage.Slip) Work {
 	was, _ := l.SlipOf(slip.Worker)
 	more := l.FurtherWork(slip.Worker)
@@ -195,8 +195,8 @@ type ReviewWages struct {
 
 func (cmd ReviewWages) Records(a *command.Author) ([]command.Unsigned, error) {
 	l, err := findPayList(a, cmd.Month, cmd.Version)
-	return command.FieldRecord(wage.KindReview, wage.ReviewBody{List: l.ID(), Version: l.Record, Agree: !cmd.Discard}),
-		err
+	body := wage.ReviewBody{List: l.ID(), Version: l.Record, Agree: !cmd.Discard}
+	return command.FieldRecord(wage.KindReview, body), err
 }
 
 // AdvanceWage gives the first signature for a bank or cash entry that pays a worker in advance. Their next slip

@@ -23,8 +23,8 @@ var WageEffects = []command.EffectSpec{{
 	Kind: proposal.EffectPayRate, Title: reason.New("propose/pay-rate"),
 	Fields: []command.Field{
 		command.ScannedBy(command.ScanLeadingAmount, command.BodyField(
-			command.FormField{Name: "amount", Input: command.InputAmount,
-				Label: reason.New("form/pay-amount")}, ",AMOUNT",
+			command.FormField{Name: "amount", Input: command.InputAmount, Label: reason.New("form/pay-amount")},
+			",AMOUNT",
 			readPayAmount)),
 		command.Offering(payPeriods, command.BodyField(
 			command.FormField{Name: "per", Input: command.InputOne, Label: reason.New("form/pay-per")}, ",PER",
@@ -32,9 +32,8 @@ var WageEffects = []command.EffectSpec{{
 		command.BodyField(command.FormField{Name: "from", Input: command.InputLine, Label: reason.New("form/pay-from")},
 			",DAY", readPayStart),
 		command.Offering(payScopes, command.ScannedBy(command.ScanOptionalRest, command.BodyField(
-			command.FormField{Name: "who", Input: command.InputOne, Optional: true,
-				Label: reason.New("form/pay-who")}, "[,WHO]",
-			readPayScope))),
+			command.FormField{Name: "who", Input: command.InputOne, Optional: true, Label: reason.New("form/pay-who")},
+			"[,WHO]", readPayScope))),
 	},
 }}
 

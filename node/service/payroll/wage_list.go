@@ -71,8 +71,8 @@ func FindPayList(v *view.View, typed string) (PayList, error) {
 // anything.
 func NewPayList(v *view.View, m period.Month) PayList {
 	s := v.State
-	l, latest := PayList{state: s, listed: listedMonths(s),
-		stays: sync.OnceValue(func() map[record.ID][]work.Stay { return work.Stays(v) })}, wage.Rate{}
+	l := PayList{state: s, listed: listedMonths(s), stays: work.LazyStays(v)}
+	var latest wage.Rate
 	for _, r := range s.Wages.Rates.All() {
 		l.salary = l.salary || r.Monthly
 		if r.Rank >= latest.Rank {
@@ -94,8 +94,8 @@ func NewPayList(v *view.View, m period.Month) PayList {
 			continue
 		}
 		staff := worker.Full() || (worker.Gone() && hasAccount && !s.People.Linked(id))
-		if cmd := l.WorkOf(id); cmd.Earned > 0 && (staff || len(cmd.Items) > 0 || cmd.Back > 0) {
-			l.Slips = append(l.Slips, l.Deduct(wage.Slip{Worker: id, Gross: cmd.Earned, Net: cmd.Earned}))
+		if w := l.WorkOf(id); w.Earned > 0 && (staff || len(w.Items) > 0 || w.Back > 0) {
+			l.Slips = append(l.Slips, l.Deduct(wage.Slip{Worker: id, Gross: w.Earned, Net: w.Earned}))
 		}
 	}
 	return l
@@ -136,14 +136,14 @@ func (l PayList) EarlierCost(slip wage.Slip, gained []hours.Item) int64 {
 
 // WorkOf returns the work that a worker's slip has, or would get.
 func (l PayList) WorkOf(worker record.ID) Work {
-	cmd := l.ownWork(worker)
+	w := l.ownWork(worker)
 	if slip, ok := l.enteredSlip(worker); ok {
-		cmd.Back = slip.Back
+		w.Back = slip.Back
 	} else {
-		cmd.Back = l.newBackPay(worker)
+		w.Back = l.newBackPay(worker)
 	}
-	cmd.Earned += cmd.Back
-	return cmd
+	w.Earned += w.Back
+	return w
 }
 
 // ownWork is [PayList.WorkOf] without back pay. It is rounded once, half up.
@@ -190,20 +190,20 @@ func (l PayList) HasHoursAfter(day bank.Day) bool {
 		return e.Day > day
 	}
 	return slices.ContainsFunc(l.Slips, func(slip wage.Slip) bool {
-		cmd := l.FurtherWork(slip.Worker)
-		return cmd.Earned < 0 && slices.ContainsFunc(cmd.Items, moved)
+		w := l.FurtherWork(slip.Worker)
+		return w.Earned < 0 && slices.ContainsFunc(w.Items, moved)
 	})
 }
 
 func (l PayList) workFor(worker record.ID, items []hours.Item) Work {
-	cmd := Work{Items: items}
+	w := Work{Items: items}
 	first, last := view.DaysOf(l.Month())
 	var hourly, monthly int64 // the sums of the rates of all minutes, and of all days
-	for _, item := range cmd.Items {
+	for _, item := range w.Items {
 		e, _ := l.state.Hours.Entries.Get(item.Entry)
-		cmd.count(item, l.state.Hours.PurposeOf(e).Kind, first)
+		w.count(item, l.state.Hours.PurposeOf(e).Kind, first)
 		r, ok := l.rateOn(worker, item.Day)
-		cmd.unrated = cmd.unrated || !ok
+		w.unrated = w.unrated || !ok
 		if ok && !r.Monthly {
 			hourly += item.Minutes * r.Amount
 		}
@@ -218,21 +218,21 @@ func (l PayList) workFor(worker record.ID, items []hours.Item) Work {
 	if exact < 0 {
 		half = -half
 	}
-	cmd.Earned = (exact + half) / (60 * days)
-	return cmd
+	w.Earned = (exact + half) / (60 * days)
+	return w
 }
 
 // count adds an item's time to the sums of a month that begins on the day first.
-func (cmd *Work) count(item hours.Item, kind hours.Kind, first bank.Day) {
-	cmd.Minutes += item.Minutes
+func (w *Work) count(item hours.Item, kind hours.Kind, first bank.Day) {
+	w.Minutes += item.Minutes
 	if item.Day < first {
-		cmd.Earlier += item.Minutes
+		w.Earlier += item.Minutes
 	}
 	switch kind {
 	case hours.Leave:
-		cmd.Leave += item.Minutes
+		w.Leave += item.Minutes
 	case hours.Sick:
-		cmd.Sick += item.Minutes
+		w.Sick += item.Minutes
 	}
 }
 
@@ -271,9 +271,9 @@ func (l PayList) Version() record.ID {
 // Doubts returns what the signers of a draft or a waiting version should check, and the hours that a list lacks.
 func (l PayList) Doubts() (all []*reason.Reason) {
 	for _, slip := range l.Slips {
-		if cmd := l.FurtherWork(slip.Worker); cmd.Minutes > 0 {
+		if w := l.FurtherWork(slip.Worker); w.Minutes > 0 {
 			all = append(all,
-				reason.New("wage/further", slip.Worker, work.FormatMinutes(cmd.Minutes), view.MonthName(l.Month())))
+				reason.New("wage/further", slip.Worker, work.FormatMinutes(w.Minutes), view.MonthName(l.Month())))
 		}
 	}
 	if l.Second != (record.ID{}) || (l.Record != (record.ID{}) && len(l.Slips) == 0) {
@@ -286,14 +286,14 @@ func (l PayList) Doubts() (all []*reason.Reason) {
 		if !listed && l.newBackPay(id) == 0 && len(l.unpaidHours(id)) == 0 {
 			continue
 		}
-		cmd := l.WorkOf(id)
-		if listed && l.misstates(slip, cmd) {
+		w := l.WorkOf(id)
+		if listed && l.misstates(slip, w) {
 			all = append(all, reason.New("wage/parts", id))
-			cmd.Earned += l.dueBackPay(slip) - cmd.Back
-		} else if listed && cmd.Back != 0 {
-			all = append(all, reason.New("wage/back-pay", id, sum(cmd.Back)))
+			w.Earned += l.dueBackPay(slip) - w.Back
+		} else if listed && w.Back != 0 {
+			all = append(all, reason.New("wage/back-pay", id, sum(w.Back)))
 		}
-		if m, extra := l.typedBefore(id, cmd); extra != 0 {
+		if m, extra := l.typedBefore(id, w); extra != 0 {
 			all = append(all, reason.New("wage/typed-before", id, view.MonthName(m), sum(extra)))
 		}
 		if slip.Earlier != 0 {
@@ -302,12 +302,12 @@ func (l PayList) Doubts() (all []*reason.Reason) {
 		if slip.Net > slip.Gross {
 			all = append(all, reason.New("wage/refund", id, sum(slip.Net-slip.Gross)))
 		}
-		if !listed && cmd.Earned < 0 {
-			all = append(all, reason.New("wage/overpaid", id, sum(-cmd.Earned)))
-		} else if cmd.unrated {
+		if !listed && w.Earned < 0 {
+			all = append(all, reason.New("wage/overpaid", id, sum(-w.Earned)))
+		} else if w.unrated {
 			all = append(all, reason.New("wage/unrated", id))
-		} else if cmd.Earned != slip.Gross {
-			all = append(all, reason.New("wage/differs", id, sum(slip.Gross), sum(cmd.Earned)))
+		} else if w.Earned != slip.Gross {
+			all = append(all, reason.New("wage/differs", id, sum(slip.Gross), sum(w.Earned)))
 		}
 	}
 	waiting := 0

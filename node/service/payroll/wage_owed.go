@@ -2,7 +2,6 @@ package payroll
 
 import (
 	"slices"
-	"sync"
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
@@ -55,8 +54,7 @@ func UnlistedPayOf(v *view.View, worker record.ID, unit string) int64 {
 		since, _ = view.DaysOf(months[0])
 	}
 	var hourly, waiting int64
-	for _, item := range payableItems(s, sync.OnceValue(func() map[record.ID][]work.Stay { return work.Stays(v) }),
-		worker, since, bank.MaxDay) {
+	for _, item := range payableItems(s, work.LazyStays(v), worker, since, bank.MaxDay) {
 		if r, ok := s.Wages.RateOn(s.People, worker, item.Day); ok && r.Unit == unit && !r.Monthly {
 			hourly += item.Minutes * r.Amount
 		}

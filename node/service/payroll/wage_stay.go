@@ -2,7 +2,6 @@ package payroll
 
 import (
 	"slices"
-	"sync"
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
@@ -41,7 +40,7 @@ func payableItems(
 
 // AbsentAfterLeaving reports whether a former member has confirmed leave or sickness in some days after they left.
 func AbsentAfterLeaving(v *view.View, who record.ID, first, last bank.Day) bool {
-	stays := sync.OnceValue(func() map[record.ID][]work.Stay { return work.Stays(v) })
+	stays := work.LazyStays(v)
 	for e := range v.State.Hours.Between(who, first, last) {
 		absent := e.Status == hours.Confirmed && v.State.Hours.PurposeOf(e).Kind.Absent()
 		if absent && work.LeftBefore(v.State, stays, who, e.Day) {

@@ -99,7 +99,7 @@ func (cmd HandOver) collect(a *command.Author) (all []command.Unsigned, err erro
 	return all, nil
 }
 
-// completeSale returns the statement that a customer has what the user now sees for them. cash is the payment
+// completeSale returns the record which states that a customer has what the user now sees for them. cash is the payment
 // that is entered with it, or zero.
 func completeSale(a *command.Author, x sale.Sale, cash record.ID) ([]command.Unsigned, error) {
 	b := x.HandOver(&a.State.Orders)

@@ -59,8 +59,8 @@ func NewQuote(v *view.View, items []view.SaleItem) (q Quote, err error) {
 		p, err := productFor(v, item)
 		switch first := len(q.Lines) == 0; {
 		case err != nil && item.Seen.Title != "":
-			q.Notes, missing = append(q.Notes, reason.New("sale/left-out", view.Excerpt(text.Line(item.Seen.Title)))),
-				err
+			q.Notes = append(q.Notes, reason.New("sale/left-out", view.Excerpt(text.Line(item.Seen.Title))))
+			missing = err
 			continue
 		case err != nil:
 			return q, err

@@ -143,19 +143,19 @@ func OrderedElsewhere(v *view.View, id record.ID) map[string]int64 {
 // AboveDayLimit warns if all pickup places of a day would exceed an article's limit with some further goods, or
 // returns nil.
 func AboveDayLimit(v *view.View, more sale.Goods) *reason.Reason {
-	book := &v.State.Orders
-	o, ordered := book.Orders.Get(more.Order)
+	state := &v.State.Orders
+	o, ordered := state.Orders.Get(more.Order)
 	if !ordered {
 		return nil
 	}
-	offer, _ := book.FindOffer(o, more.Code)
-	limit := book.DetailsOf(o.Supplier, offer.Article).Limit
+	offer, _ := state.FindOffer(o, more.Code)
+	limit := state.DetailsOf(o.Supplier, offer.Article).Limit
 	if limit == 0 {
 		return nil
 	}
 	elsewhere, here := OrderedElsewhere(v, o.ID)[order.CodeKey(more.Code)], more.Quantity
 	if elsewhere > 0 && offer.Listed {
-		here += book.Demand(o).Lots[offer.Number].Ordered
+		here += state.Demand(o).Lots[offer.Number].Ordered
 	}
 	if elsewhere == 0 || elsewhere+here <= limit {
 		return nil

@@ -60,7 +60,7 @@ func FindClientIn(s *coop.State, typed string) (client.Client, error) {
 	return client.Client{}, none
 }
 
-// FindClient is like the function [FindClientIn], and also accepts the ID of the record that added the client.
+// FindClient is like [FindClientIn], and also accepts the ID of the record that added the client.
 func FindClient(v *view.View, typed string) (client.Client, error) {
 	c, err := FindClientIn(v.State, typed)
 	if err == nil {

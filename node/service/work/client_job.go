@@ -2,7 +2,6 @@ package work
 
 import (
 	"slices"
-	"sync"
 	"time"
 
 	"coop/crdt/coop"
@@ -145,8 +144,9 @@ func daysAway(v *view.View, who record.ID, first, last bank.Day) (days []bank.Da
 // WithoutHours returns those of some visits that have begun and lack hours, each with only the workers concerned. Hours
 // that were typed for the same client and day stand for one visit.
 func WithoutHours(v *view.View, visits []client.Visit) (open []client.Visit) {
-	sheet, used, stays := &v.State.Hours, map[record.ID]bool{},
-		sync.OnceValue(func() map[record.ID][]Stay { return Stays(v) })
+	sheet := &v.State.Hours
+	used := map[record.ID]bool{}
+	stays := LazyStays(v)
 	for _, visit := range visits {
 		if from, _ := VisitTimes(visit); visit.Cancelled || from.After(v.Now) {
 			continue

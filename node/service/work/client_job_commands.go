@@ -121,7 +121,7 @@ func (cmd PlanJob) readHead(a *command.Author, j client.Job, b *client.JobBody) 
 	return err
 }
 
-// readPlan stores in b the plan that w states, unless j has it already.
+// readPlan stores in b the plan that cmd states, unless j has it already.
 func (cmd PlanJob) readPlan(a *command.Author, j client.Job, b *client.JobBody) error {
 	was := j.PlanOn(bank.MaxDay)
 	p := was

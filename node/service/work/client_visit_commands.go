@@ -20,7 +20,7 @@ type JobVisit struct {
 	Date string `json:"date,omitempty"` // the visit's date; defaults to today, or to the job's only visit
 }
 
-// Find returns the visit that w names.
+// Find returns the visit that cmd names.
 func (cmd JobVisit) Find(v *view.View) (client.Visit, error) {
 	j, err := FindJob(v, cmd.Job)
 	date := v.Today()

@@ -108,6 +108,7 @@ func (cmd LeaveShift) Records(a *command.Author) ([]command.Unsigned, error) {
 	return ShiftDate(cmd).records(a, shift.KindLeave)
 }
 
+// WorksBeforeUpgrade reports true, because leaving a shift is no new business.
 func (LeaveShift) WorksBeforeUpgrade() bool { return true }
 
 func (cmd CancelShift) Records(a *command.Author) ([]command.Unsigned, error) {

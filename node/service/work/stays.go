@@ -1,6 +1,8 @@
 package work
 
 import (
+	"sync"
+
 	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
@@ -30,6 +32,13 @@ func Stays(v *view.View) map[record.ID][]Stay {
 	return all
 }
 
+// LazyStays returns a function that computes [Stays] on its first call, and returns the same result after that.
+func LazyStays(v *view.View) func() map[record.ID][]Stay {
+	return sync.OnceValue(func() map[record.ID][]Stay { return Stays(v) })
+}
+
+// LeftBefore reports whether a person is a former member whose last stay ended before a day. It calls stays only for
+// former members; see [LazyStays].
 func LeftBefore(s *coop.State, stays func() map[record.ID][]Stay, who record.ID, day bank.Day) bool {
 	if m, _ := s.People.Members.Get(who); !m.Gone() {
 		return false

@@ -57,6 +57,6 @@ func (cmd WithdrawYearSignature) Records(a *command.Author) ([]command.Unsigned,
 	if err != nil {
 		return nil, err
 	}
-	return command.FieldRecord(year.KindSign, year.SignBody{First: y.First, Until: y.Until, Note: text.Line(cmd.Note)}),
-		nil
+	body := year.SignBody{First: y.First, Until: y.Until, Note: text.Line(cmd.Note)}
+	return command.FieldRecord(year.KindSign, body), nil
 }

@@ -98,7 +98,7 @@ func (cmd ProposeOpening) findUnit(v *view.View) (member.Unit, error) {
 	return view.FindUnit(v.State, cmd.Unit)
 }
 
-// Body returns the sheet that w proposes, which may have more items than one effect can.
+// Body returns the sheet that cmd proposes, which may have more items than one effect can.
 func (cmd ProposeOpening) Body(a *command.Author) (b year.OpeningBody, err error) {
 	if cmd, _, err = cmd.ReadTable(a.View); err != nil {
 		return b, err

@@ -92,7 +92,7 @@ func (cmd ProposeOpening) emptiedLines(v *view.View) (emptied []string) {
 	return emptied
 }
 
-// ReadTable returns w with lines in place of its table, and what was guessed or skipped.
+// ReadTable returns cmd with lines in place of its table, and what was guessed or skipped.
 func (cmd ProposeOpening) ReadTable(v *view.View) (_ ProposeOpening, warnings []*reason.Reason, err error) {
 	if cmd.Table == nil {
 		return cmd, warnOfBlank(cmd.emptiedLines(v)), nil
@@ -116,8 +116,8 @@ func (cmd ProposeOpening) ReadTable(v *view.View) (_ ProposeOpening, warnings []
 			continue
 		}
 		if cmd.Layout.Ask && l.Name != "-" { // a form keeps only the lines, so it cannot ask later
-			if _, err := (&command.Author{View: v}).ReadSignedAmount(l.Balance, unit.Code); reason.Is(err,
-				"amount/unclear") {
+			a := &command.Author{View: v}
+			if _, err := a.ReadSignedAmount(l.Balance, unit.Code); reason.Is(err, "amount/unclear") {
 				return cmd, nil, reason.New("import/row", r.Number, tabular.Explain(err))
 			}
 		}
@@ -133,7 +133,7 @@ func (cmd ProposeOpening) ReadTable(v *view.View) (_ ProposeOpening, warnings []
 	return out, t.Warnings, nil
 }
 
-// assignments returns w.Assign by folded name. Each name must be that of a row.
+// assignments returns cmd.Assign by folded name. Each name must be that of a row.
 func (cmd ProposeOpening) assignments(rows []tabular.Row) (map[string]string, error) {
 	means := map[string]string{}
 	for _, r := range rows {
