@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
+	"coop/node/format/tabular"
 	"coop/node/view"
 )
 
@@ -64,4 +65,19 @@ func (a *Author) ReadSignedAmount(typed, unit string) (int64, error) {
 		n = -n
 	}
 	return n, err
+}
+
+// CheckTableCurrency compares the currency that a table states with the unit of an import. It fails only if both are
+// known to differ, and the user has not named the unit.
+func CheckTableCurrency(v *view.View, stated, unit string, named bool) (warnings []*reason.Reason, err error) {
+	own := view.UnitCalled(v.State, stated)
+	if own == unit || amount.Same(stated, unit) || (own == "" && !tabular.IsCurrency(stated)) {
+		return nil, nil
+	}
+	const isoCodeLen = 3
+	differs := reason.New("table/other-currency", stated, unit)
+	if !named && (own != "" || (amount.IsMoney(unit) && len(tabular.CurrencyOf(stated)) == isoCodeLen)) {
+		return nil, differs
+	}
+	return []*reason.Reason{differs}, nil
 }

@@ -33,18 +33,6 @@ type Author struct {
 	Held    func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
 }
 
-// Unsigned is the kind and body of a record that is yet to be signed.
-type Unsigned struct {
-	Kind string
-	Body []byte
-
-	// Naming, if set, builds the final body from the id of the preceding statement, which is known
-	// only once that is signed. Until then Body stands in for it, with a zero id.
-	Naming func(before record.ID) []byte
-
-	inOwnName bool // whether a helper signs it as themselves, also while acting for someone else
-}
-
 // Permitted returns the statements of w if the rules allow each in turn, so that a
 // record that would be rejected is never signed. It binds each consent to what the user sees.
 func (a *Author) Permitted(cmd Command) ([]Unsigned, error) {

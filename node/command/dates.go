@@ -39,15 +39,6 @@ func (a *Author) ReadLastDay(typed string, invalid *reason.Reason) (int64, error
 	return listing.EndOfDay(day).UnixMilli(), parse.Or(err, invalid)
 }
 
-// ReadDecidedDay reads the day on which a decision's payments count. It returns 0 if none was typed.
-func (a *Author) ReadDecidedDay(typed string) (int64, error) {
-	if typed == "" {
-		return 0, nil
-	}
-	day, err := a.ReadPaymentDay(typed)
-	return int64(day), err
-}
-
 // firstPaymentDay is 1 January 2000. An earlier date is a typo, which would open a financial year for good.
 const firstPaymentDay = 10_957
 
@@ -58,6 +49,15 @@ func (a *Author) ReadPaymentDay(typed string) (bank.Day, error) {
 		return 0, reason.New("slip/old", day.String())
 	}
 	return day, parse.Or(err, invalid)
+}
+
+// ReadDecidedDay reads the day on which a decision's payments count. It returns 0 if none was typed.
+func (a *Author) ReadDecidedDay(typed string) (int64, error) {
+	if typed == "" {
+		return 0, nil
+	}
+	day, err := a.ReadPaymentDay(typed)
+	return int64(day), err
 }
 
 // ReadDayOr reads any date. It returns otherwise for an empty text.

@@ -95,6 +95,12 @@ func ScanRest(_ *Author, name, text string, values Values) (string, error) {
 	return "", nil
 }
 
+// ScanOptionalRest takes the remaining text, which may be blank.
+func ScanOptionalRest(_ *Author, name, typed string, values Values) (rest string, err error) {
+	values.Set(name, strings.TrimSpace(typed))
+	return "", nil
+}
+
 // ScanList takes all remaining comma-separated items.
 func ScanList(_ *Author, name, text string, values Values) (string, error) {
 	for item := range strings.SplitSeq(text, ",") {
@@ -127,12 +133,6 @@ func ScanLeadingAmount(a *Author, name, text string, values Values) (string, err
 	}
 	values.Set(name, whole)
 	return afterDecimals, nil
-}
-
-// ScanOptionalRest takes the remaining text, which may be blank.
-func ScanOptionalRest(_ *Author, name, typed string, values Values) (rest string, err error) {
-	values.Set(name, strings.TrimSpace(typed))
-	return "", nil
 }
 
 // ScanGrant takes an amount that a purpose may follow.

@@ -1,50 +1,23 @@
 package command
 
 import (
-	"slices"
-
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/listing"
 	"coop/crdt/rules/sealed"
 	"coop/node/seal"
 )
 
-// NamingInField returns an act whose body gets the ID of the preceding statement in field.
-func NamingInField(kind string, body any, field *record.ID) Unsigned {
-	return Unsigned{Kind: kind, Body: record.MarshalFields(body), Naming: func(doc record.ID) []byte {
-		*field = doc
-		return record.MarshalFields(body)
-	}}
-}
+// Unsigned is the kind and body of a record that is yet to be signed.
+type Unsigned struct {
+	Kind string
+	Body []byte
 
-// ReadPhotos parses names, or returns were if names is nil. A new photo must be stored
-// on this computer, because otherwise nobody could ever fetch it.
-func (a *Author) ReadPhotos(names *[]string, were []listing.Photo) (all []listing.Photo, err error) {
-	if names == nil {
-		return were, nil
-	}
-	for _, name := range *names {
-		p, err := listing.ParsePhoto(name)
-		if err == nil && !slices.Contains(were, p) && !(a.HasPhoto(p.Small) && a.HasPhoto(p.Large)) {
-			err = reason.New("photo/not-added")
-		}
-		if err != nil {
-			return nil, reason.New("field/wrong", "photos", err)
-		}
-		all = append(all, p)
-	}
-	return all, nil
-}
+	// Naming, if set, builds the final body from the id of the preceding statement, which is known
+	// only once that is signed. Until then Body stands in for it, with a zero id.
+	Naming func(before record.ID) []byte
 
-// Seal returns the statement that creates a sealed text. A helper signs it in their own name.
-func (a *Author) Seal(to sealed.Address, text string) ([]Unsigned, error) {
-	body, err := seal.Text(a.Coop, a.Device, to, text)
-	if err != nil {
-		return nil, err
-	}
-	return []Unsigned{{Kind: document.KindCreate, Body: body, inOwnName: true}}, nil
+	inOwnName bool // whether a helper signs it as themselves, also while acting for someone else
 }
 
 func SingleRecord(kind string, body any) []Unsigned {
@@ -54,6 +27,18 @@ func SingleRecord(kind string, body any) []Unsigned {
 // FieldRecord is like SingleRecord for a body that is a field list.
 func FieldRecord(kind string, body any) []Unsigned {
 	return []Unsigned{{Kind: kind, Body: record.MarshalFields(body)}}
+}
+
+// NamingInField returns an act whose body gets the ID of the preceding statement in field.
+func NamingInField(kind string, body any, field *record.ID) Unsigned {
+	return Unsigned{Kind: kind, Body: record.MarshalFields(body), Naming: func(doc record.ID) []byte {
+		*field = doc
+		return record.MarshalFields(body)
+	}}
+}
+
+func CreateDocument(schema string, ops []document.Op) []Unsigned {
+	return []Unsigned{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
 }
 
 // EditDocument returns the statement that applies the result of ops to a document. It
@@ -84,6 +69,11 @@ func (a *Author) EditRecord(doc record.ID, ops []document.Op) Unsigned {
 	return Unsigned{Kind: document.KindEdit, Body: e.Encode()}
 }
 
-func CreateDocument(schema string, ops []document.Op) []Unsigned {
-	return []Unsigned{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
+// Seal returns the statement that creates a sealed text. A helper signs it in their own name.
+func (a *Author) Seal(to sealed.Address, text string) ([]Unsigned, error) {
+	body, err := seal.Text(a.Coop, a.Device, to, text)
+	if err != nil {
+		return nil, err
+	}
+	return []Unsigned{{Kind: document.KindCreate, Body: body, inOwnName: true}}, nil
 }

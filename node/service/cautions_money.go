@@ -4,15 +4,97 @@ import (
 	"slices"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 	"coop/crdt/rules/fund"
-	"coop/crdt/rules/network"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/period"
 	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/year"
 	"coop/node/report"
 	"coop/node/service/books"
-	"coop/node/service/networks"
+	"coop/node/service/debts"
+	"coop/node/service/payments"
+	"coop/node/service/payroll"
+	"coop/node/service/years"
 	"coop/node/view"
 )
+
+func estateCautions(v *view.View, b period.EstateBody) (all []*reason.Reason) {
+	k := ledger.AccountKey{Unit: b.Unit, Owner: b.Member}
+	if why := debts.WriteOffWarning(v.State, k); why != nil && b.PayTo != (record.ID{}) &&
+		!v.State.Ledger.IsFund(v.State.People, b.PayTo) {
+		all = append(all, why)
+	}
+	if n := books.OwedForOrders(v, k); n > 0 {
+		all = append(all, reason.New("caution/owed", b.Member, reason.Amount{N: n, Unit: b.Unit}))
+	}
+	if n, _ := years.MissedDues(v, k); n > 0 {
+		all = append(all, reason.New("caution/missed-dues", b.Member, reason.Amount{N: n, Unit: b.Unit}))
+	}
+	for _, p := range books.UnpaidSlips(v, b.Member) {
+		all = append(all, reason.New("caution/unpaid-slip", reason.Amount{N: p.Amount, Unit: p.Unit}, p.To))
+	}
+	for _, p := range v.State.Ledger.Pending(b.Member) {
+		if p.Unit == b.Unit && p.From == b.Member && v.SeesTrade(p.From, p.To) {
+			all = append(all, reason.New("caution/cancels", reason.Amount{N: p.Amount, Unit: p.Unit}, p.To))
+		} else if p.Unit == b.Unit && v.SeesTrade(p.From, p.To) {
+			all = append(all, reason.New("caution/open-slip", reason.Amount{N: p.Amount, Unit: p.Unit}, p.From))
+		}
+	}
+	return all
+}
+
+// correctionCautions warns of a day in an audited year, and of a payment that would be returned twice or at the
+// co-op's cost.
+func correctionCautions(v *view.View, b period.AdjustBody) (all []*reason.Reason) {
+	if doubt := payments.DayWarning(v, bank.Day(b.Day)); b.Day != 0 && doubt != nil {
+		all = append(all, doubt)
+	}
+	p, _ := v.State.Ledger.Payments.Get(b.Corrects)
+	back, _ := v.State.Ledger.Returned.Get(p.ID)
+	if back += v.State.Ledger.Reversible(p) - v.State.Ledger.Unreturned(p); back > 0 && b.To == p.From {
+		all = append(all, reason.New("caution/returned", reason.Amount{N: back, Unit: p.Unit}))
+	} else if v.State.Network.Steps.Has(p.ID) {
+		all = append(all, reason.New("caution/network"))
+	}
+	return all
+}
+
+// adoptionCautions warns that a year has entries which wait for a second person, and would count in a later one.
+func adoptionCautions(v *view.View, y year.Year) []*reason.Reason {
+	if !years.HasWaitingEntries(v, y) {
+		return nil
+	}
+	return []*reason.Reason{reason.New("caution/waiting-entries", y.Name())}
+}
+
+// dividendCautions names the workers whose unconfirmed hours a dividend would leave out, and the leavers whose
+// later leave it would count.
+func dividendCautions(v *view.View, b period.DividendBody) (all []*reason.Reason) {
+	first, _ := v.State.Books.Periods.Get(b.From)
+	last, _ := v.State.Books.Periods.Get(b.To)
+	var workers []record.ID
+	for e := range v.State.Hours.Unconfirmed() {
+		m := year.MonthOf(e.Day)
+		if b.Hours && first.First <= m && m < last.Until && !slices.Contains(workers, e.Worker) {
+			workers = append(workers, e.Worker)
+		}
+	}
+	if late := books.SettledAfter(v, last, b.Unit); late != nil && !b.Hours {
+		all = append(all, reason.New("caution/settled-later", late))
+	}
+	if workers != nil {
+		all = append(all, reason.New("caution/unconfirmed-hours", workers))
+	}
+	for id, m := range v.State.People.Members.All() {
+		if m.Gone() && b.Leavers && (b.Leave || b.Sick) &&
+			payroll.AbsentAfterLeaving(v, id, bank.DayOf(first.First.Start()), bank.DayOf(last.Until.Start())-1) {
+			all = append(all, reason.New("caution/absent-leaver", id))
+		}
+	}
+	return append(all, reserveCautions(v, b)...)
+}
 
 // reserveCautions warns of a dividend that is within the surplus and still takes reserves: the members have put a part
 // of that surplus into funds, or losses have used it up. One that exceeds the surplus has its own warning.
@@ -56,33 +138,4 @@ func setAsideSince(v *view.View, unit string, first period.Month) (sum int64) {
 		}
 	}
 	return sum
-}
-
-// networkCautions warns of what a vote on the terms with a network would do besides, and in the network itself of a
-// vote that another delegate has cast.
-func networkCautions(v *view.View, p proposal.Proposal) (all []*reason.Reason) {
-	for _, e := range p.Effects {
-		if e.Kind == proposal.EffectNetwork {
-			all = append(all, termsCautions(v, proposal.BodyOf[network.Terms](e))...)
-		}
-	}
-	if shared := networks.SharedVoteWarning(v, p.ID); shared != nil {
-		all = append(all, shared)
-	}
-	return all
-}
-
-func termsCautions(v *view.View, t network.Terms) (all []*reason.Reason) {
-	link, _ := v.State.Network.Link()
-	if t.Limit == 0 && !t.KeepsLimit {
-		if warning := networks.LeavingWarning(v); warning != nil {
-			all = append(all, warning)
-		}
-	}
-	for _, id := range t.Delegates {
-		if !t.KeepsDelegates && t.ID == link.Terms.ID && slices.Contains(link.Former, id) {
-			all = append(all, reason.New("caution/network-former", id))
-		}
-	}
-	return all
 }

@@ -75,19 +75,6 @@ func usualAccount(v *view.View) *view.View {
 	return v
 }
 
-// hasPaidIn reports whether the user has ever paid money in or had credit, or is well past their first steps.
-func hasPaidIn(v *view.View, unit string) bool {
-	const maxEntries = 50
-	l, read := v.State.Ledger, 0
-	for e, p := range l.Statement(ledger.AccountKey{Unit: unit, Owner: v.Me.ID}, 0) {
-		read++
-		if read > maxEntries || e.Balance > 0 || v.State.Bank.Accounts.Has(p.From) {
-			return true
-		}
-	}
-	return false
-}
-
 func bankSteps(v *view.View, choice menu.Choice) []Step {
 	switch units := accounts.TopUpUnits(v); {
 	case !choice.Uses(menu.Bank):
@@ -101,6 +88,19 @@ func bankSteps(v *view.View, choice menu.Choice) []Step {
 		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, done)}}
 	}
 	return nil
+}
+
+// hasPaidIn reports whether the user has ever paid money in or had credit, or is well past their first steps.
+func hasPaidIn(v *view.View, unit string) bool {
+	const maxEntries = 50
+	l, read := v.State.Ledger, 0
+	for e, p := range l.Statement(ledger.AccountKey{Unit: unit, Owner: v.Me.ID}, 0) {
+		read++
+		if read > maxEntries || e.Balance > 0 || v.State.Bank.Accounts.Has(p.From) {
+			return true
+		}
+	}
+	return false
 }
 
 func orderSteps(v *view.View) []Step {

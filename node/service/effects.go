@@ -36,6 +36,9 @@ var AllEffects = byGroup(slices.Concat(
 	networks.NetworkEffects, people.DepartureEffects, nameEffects,
 ))
 
+// NewAuthor returns the user of a view as an author who has no keys, which is enough to preview a command.
+func NewAuthor(v *view.View) *command.Author { return &command.Author{View: v, Effects: AllEffects} }
+
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.
 func byGroup(specs []command.EffectSpec) command.Effects {
 	var groups []*reason.Reason
@@ -118,6 +121,3 @@ var nameEffects = []command.EffectSpec{{
 	Kind: proposal.EffectName, Group: command.RulesGroup, Title: reason.New("propose/name"),
 	Fields: []command.Field{decide.CoopNameField()},
 }}
-
-// NewAuthor returns the user of a view as an author who has no keys, which is enough to preview a command.
-func NewAuthor(v *view.View) *command.Author { return &command.Author{View: v, Effects: AllEffects} }

@@ -10,19 +10,6 @@ import (
 	"coop/node/view"
 )
 
-// helpedTasks returns the tasks that go with the accounts on which the user may act.
-func helpedTasks(v *view.View) (all []view.Task) {
-	sources := v.TaskSources()
-	for _, m := range v.Helped() {
-		for _, s := range sources {
-			if s.ForAccount {
-				all = append(all, s.Find(v.As(m)).Tasks...)
-			}
-		}
-	}
-	return all
-}
-
 // Tasks returns the user's tasks by kind, without dismissed tasks and without empty lists.
 func Tasks(v *view.View) (lists []view.TaskList) {
 	if v.Me.ID == (record.ID{}) {
@@ -73,4 +60,17 @@ func WithDismissed(v *view.View, typed string) ([]record.ID, error) {
 		return v.Dismissed, nil
 	}
 	return nil, reason.New("task/none", typed)
+}
+
+// helpedTasks returns the tasks that go with the accounts on which the user may act.
+func helpedTasks(v *view.View) (all []view.Task) {
+	sources := v.TaskSources()
+	for _, m := range v.Helped() {
+		for _, s := range sources {
+			if s.ForAccount {
+				all = append(all, s.Find(v.As(m)).Tasks...)
+			}
+		}
+	}
+	return all
 }

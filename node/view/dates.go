@@ -11,24 +11,15 @@ import (
 	"coop/node/zone"
 )
 
-func DayAt(millis int64) bank.Day { return bank.DayOf(time.UnixMilli(millis).UTC()) }
-
 const Day = 24 * time.Hour
+
+// Today returns the date on this computer. It is the default wherever a date or a year can be left out.
+func (v *View) Today() bank.Day { return bank.DayOf(v.Now.Local()) }
+
+func DayAt(millis int64) bank.Day { return bank.DayOf(time.UnixMilli(millis).UTC()) }
 
 // LocalDay returns the start of the local day that has the same date as t.
 func LocalDay(t time.Time) time.Time { return parse.At(t, time.Time{}) }
-
-// UpcomingDate is a deadline or an appointment of the user's.
-type UpcomingDate struct {
-	What  string // closes, pickup, shift, booking, meeting or vote
-	At    time.Time
-	About Item
-}
-
-// DateOf returns the date at a time in Unix milliseconds.
-func DateOf(what string, at int64, about Item) UpcomingDate {
-	return UpcomingDate{what, time.UnixMilli(at), about}
-}
 
 // MonthName formats a month as YYYY-MM.
 func MonthName(m period.Month) string { return m.Start().Format("2006-01") }
@@ -36,9 +27,6 @@ func MonthName(m period.Month) string { return m.Start().Format("2006-01") }
 func DaysOf(m period.Month) (first, last bank.Day) {
 	return bank.DayOf(m.Start()), bank.DayOf((m + 1).Start()) - 1
 }
-
-// Today returns the date on this computer. It is the default wherever a date or a year can be left out.
-func (v *View) Today() bank.Day { return bank.DayOf(v.Now.Local()) }
 
 // ZoneOf returns the time zone that a co-op's bylaws name, or UTC.
 func ZoneOf(people *member.State) *time.Location {
@@ -51,4 +39,16 @@ func (v *View) AfterAudits() bank.Day {
 		return max(open, 0)
 	}
 	return 0
+}
+
+// UpcomingDate is a deadline or an appointment of the user's.
+type UpcomingDate struct {
+	What  string // closes, pickup, shift, booking, meeting or vote
+	At    time.Time
+	About Item
+}
+
+// DateOf returns the date at a time in Unix milliseconds.
+func DateOf(what string, at int64, about Item) UpcomingDate {
+	return UpcomingDate{what, time.UnixMilli(at), about}
 }

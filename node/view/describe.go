@@ -1,37 +1,12 @@
 package view
 
 import (
-	"cmp"
-
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/crdt/rules/proposal"
 	"coop/node/outside"
 )
-
-// BudgetPurpose returns what a budget line is for: the text of the effect that created it, or else the title of
-// its proposal.
-func (v *View) BudgetPurpose(key ledger.BudgetKey) string {
-	p, _ := v.State.Proposals.Proposals.Get(key.Proposal)
-	return LinePurpose(p, key.Line)
-}
-
-// LinePurpose is like [View.BudgetPurpose] for the budget line n of a proposal.
-func LinePurpose(p proposal.Proposal, n uint32) string {
-	line := uint32(0)
-	for i, e := range p.Effects {
-		if e.Kind != proposal.EffectBudget || e.Struck() || (i < len(p.Failed) && !p.Failed[i].Zero()) {
-			continue // only an effect that succeeded has a line
-		}
-		if line == n {
-			return cmp.Or(e.Text, p.Title)
-		}
-		line++
-	}
-	return p.Title
-}
 
 // Says describes what a record does or attempts to do.
 func (v *View) Says(r *record.Record) *reason.Reason {

@@ -3,19 +3,14 @@ package view
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
-
-	"github.com/agnivade/levenshtein"
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
 	"coop/internal/parse"
-	"coop/sync/replica"
 )
 
 // FindMember returns the person who has a name or an ID prefix, or both in the form of [Labels.Name].
@@ -71,6 +66,23 @@ func FindMember(s *coop.State, typed string) (member.Member, error) {
 	return member.Member{}, reason.New("member/several", typed, len(found), found[0].ID, apart)
 }
 
+// FindPerson is like [FindMember]. It returns the user if typed is empty, and finds a whole ID without a scan.
+// It prefers a member without a device to the guest who has joined under their name.
+func (v *View) FindPerson(typed string) (member.Member, error) {
+	if typed == "" {
+		return v.Me, nil
+	}
+	if id, err := record.ParseID(parse.Prefix(typed)); err == nil {
+		if m, ok := v.State.People.Members.Get(id); ok {
+			return m, nil
+		}
+	}
+	if m, ok := v.State.People.NamedWithoutDevice(strings.TrimSpace(typed)); ok && !m.Gone() {
+		return m, nil
+	}
+	return FindMember(v.State, typed)
+}
+
 // withOtherApostrophe looks for people whose name has the other form of apostrophe, unless typed is exactly the name of
 // some other account. Phones and spreadsheets change the form as one types.
 func withOtherApostrophe(s *coop.State, typed string) (name string, found []member.Member) {
@@ -114,12 +126,6 @@ func similarlyNamed(people *member.State, typed string) (ids []record.ID) {
 		}
 	}
 	return ids
-}
-
-var namePunctuation = strings.NewReplacer("'", "", "’", "", "-", " ", ",", " ", ".", " ")
-
-func NameWords(name string) []string {
-	return strings.Fields(namePunctuation.Replace(listing.Fold(name)))
 }
 
 // IsFormerName reports whether typed matched m only by a name that m no longer has.
@@ -251,52 +257,3 @@ func FindInvite(s *coop.State, typed string) (member.Invitation, error) {
 	}
 	return member.Invitation{}, reason.New("invite/several", typed, len(found))
 }
-
-// PeersCalled returns the sessions with a member's name or a network address. The empty string matches all, and so does
-// the name of a member who is reached through other computers.
-func (v *View) PeersCalled(typed string) (ids []replica.SessionID) {
-	for _, p := range v.Peers {
-		owner := ""
-		if v.State != nil {
-			device, _ := v.State.People.Devices.Get(p.Device)
-			m, _ := v.State.People.Members.Get(device.Member)
-			owner = m.Name
-		}
-		if typed == "" || typed == v.Where[p.Session] || text.Same(typed, owner) || v.ownsCarried(typed) {
-			ids = append(ids, p.Session)
-		}
-	}
-	return ids
-}
-
-// NameMatches reports whether typed words are the starts or misspellings of the words of a name.
-func NameMatches(words []string, name string) bool {
-	known := NameWords(name)
-	known = append(known, strings.Join(known, ""))
-	unknown := func(typed string) bool {
-		return !slices.ContainsFunc(known, func(word string) bool {
-			return strings.HasPrefix(word, typed) || levenshtein.ComputeDistance(word, typed) <= MaxTypos(typed)
-		})
-	}
-	return len(words) > 0 && (!slices.ContainsFunc(words, unknown) || !unknown(strings.Join(words, "")))
-}
-
-// FindPerson is like [FindMember]. It returns the user if typed is empty, and finds a whole ID without a scan.
-// It prefers a member without a device to the guest who has joined under their name.
-func (v *View) FindPerson(typed string) (member.Member, error) {
-	if typed == "" {
-		return v.Me, nil
-	}
-	if id, err := record.ParseID(parse.Prefix(typed)); err == nil {
-		if m, ok := v.State.People.Members.Get(id); ok {
-			return m, nil
-		}
-	}
-	if m, ok := v.State.People.NamedWithoutDevice(strings.TrimSpace(typed)); ok && !m.Gone() {
-		return m, nil
-	}
-	return FindMember(v.State, typed)
-}
-
-// MaxTypos returns the largest edit distance at which word is taken for a misspelling.
-func MaxTypos(word string) int { return min(utf8.RuneCountInString(word)/3, 2) }

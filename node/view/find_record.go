@@ -7,27 +7,9 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/client"
 	"coop/crdt/rules/order"
+	"coop/crdt/rules/proposal"
 	"coop/internal/parse"
 )
-
-// PartyAddedBy returns the client or supplier that the record with a typed ID has added, or zero. A command answers
-// with the ID of its record, but these two are identified by their names.
-func (v *View) PartyAddedBy(typed string) record.ID {
-	id, err := v.FindRecord(typed)
-	if err != nil || v.Load == nil {
-		return record.ID{}
-	}
-	ref, _ := v.Coop.History().Find(id)
-	switch r := v.Load(ref); r.Kind {
-	case client.KindAdd:
-		b, _ := DecodeFields[client.AddBody](r)
-		return order.SupplierID(v.State.People.Coop, b.Name)
-	case order.KindSupplier:
-		b, _ := DecodeFields[order.SupplierBody](r)
-		return order.SupplierID(v.State.People.Coop, b.Name)
-	}
-	return record.ID{}
-}
 
 // FindRecord returns the ID of the record that has an ID prefix. It scans all records unless the whole ID is given.
 func (v *View) FindRecord(typed string) (record.ID, error) {
@@ -54,6 +36,16 @@ func (v *View) FindRecord(typed string) (record.ID, error) {
 	return record.ID{}, reason.New("record/several", typed, len(found))
 }
 
+// FindAct returns the record that has an ID prefix. For a proposal that has ended, it returns the record that ended
+// it.
+func (v *View) FindAct(typed string) (record.ID, error) {
+	id, err := v.FindRecord(typed)
+	if p, ok := v.State.Proposals.Proposals.Get(id); ok && p.Status != proposal.StatusOpen {
+		return p.Decided, nil
+	}
+	return id, err
+}
+
 // idsStartingWith returns the lowest and the highest ID whose text has a prefix, and whether there is any.
 func idsStartingWith(prefix string) (first, last record.ID, ok bool) {
 	lowest, highest := first.String(), record.ID(bytes.Repeat([]byte{0xff}, len(last))).String()
@@ -61,4 +53,23 @@ func idsStartingWith(prefix string) (first, last record.ID, ok bool) {
 	first, _ = record.ParseID(prefix + lowest[rest:])
 	last, err := record.ParseID(prefix + highest[rest:])
 	return first, last, err == nil
+}
+
+// PartyAddedBy returns the client or supplier that the record with a typed ID has added, or zero. A command answers
+// with the ID of its record, but these two are identified by their names.
+func (v *View) PartyAddedBy(typed string) record.ID {
+	id, err := v.FindRecord(typed)
+	if err != nil || v.Load == nil {
+		return record.ID{}
+	}
+	ref, _ := v.Coop.History().Find(id)
+	switch r := v.Load(ref); r.Kind {
+	case client.KindAdd:
+		b, _ := DecodeFields[client.AddBody](r)
+		return order.SupplierID(v.State.People.Coop, b.Name)
+	case order.KindSupplier:
+		b, _ := DecodeFields[order.SupplierBody](r)
+		return order.SupplierID(v.State.People.Coop, b.Name)
+	}
+	return record.ID{}
 }

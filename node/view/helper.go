@@ -53,6 +53,20 @@ func (v *View) Helped() (all []member.Member) {
 	return all
 }
 
+// HelpedWithoutDevice returns those of [View.Helped] who have no device.
+func (v *View) HelpedWithoutDevice() []member.Member {
+	type helped []member.Member
+	return Memo(v, func() helped {
+		return slices.DeleteFunc(v.Helped(), func(m member.Member) bool { return !m.WithoutDevice() })
+	})
+}
+
+// PaysFor reports whether an account is the user's, or one from which they may pay as a helper.
+func (v *View) PaysFor(owner record.ID) bool {
+	a, _ := v.State.People.AuthorizationOf(v.Me, owner)
+	return owner == v.Me.ID || a.Terms.May&member.ScopePay != 0
+}
+
 // HouseholdOf returns the member whose household m belongs to: m is a guest, and acts for that member alone.
 func HouseholdOf(people *member.State, m member.Member) (record.ID, bool) {
 	if m.Status != member.StatusAssociate {
@@ -62,6 +76,22 @@ func HouseholdOf(people *member.State, m member.Member) (record.ID, bool) {
 		return owners[0], true
 	}
 	return record.ID{}, false
+}
+
+// maxHouseholds limits the shared accounts whose notifications a user gets.
+const maxHouseholds = 2
+
+// Households returns the views of the members who share their account with the user without a limit.
+func (v *View) Households() (all []*View) {
+	if v.ActsForOther() {
+		return nil
+	}
+	for _, owner := range v.Helped() {
+		if a, _ := v.State.People.AuthorizationOf(v.Me, owner.ID); a.Terms.Unlimited && len(all) < maxHouseholds {
+			all = append(all, v.As(owner))
+		}
+	}
+	return all
 }
 
 // Nominee is someone whom an open proposal would admit without a device.
@@ -93,18 +123,4 @@ func (v *View) WithHelper(what *reason.Reason, id record.ID) *reason.Reason {
 		return reason.New("helper/through", what, helper)
 	}
 	return what
-}
-
-// HelpedWithoutDevice returns those of [View.Helped] who have no device.
-func (v *View) HelpedWithoutDevice() []member.Member {
-	type helped []member.Member
-	return Memo(v, func() helped {
-		return slices.DeleteFunc(v.Helped(), func(m member.Member) bool { return !m.WithoutDevice() })
-	})
-}
-
-// PaysFor reports whether an account is the user's, or one from which they may pay as a helper.
-func (v *View) PaysFor(owner record.ID) bool {
-	a, _ := v.State.People.AuthorizationOf(v.Me, owner)
-	return owner == v.Me.ID || a.Terms.May&member.ScopePay != 0
 }

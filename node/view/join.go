@@ -34,6 +34,9 @@ func (c PendingJoin) Earlier(o PendingJoin) int {
 	return cmp.Or(c.Seen.Compare(o.Seen), cmp.Compare(c.Session, o.Session), c.Request.Device.Compare(o.Request.Device))
 }
 
+// HostDeviceName is the name of the device in the join request of a computer that is to become the always-on node.
+const HostDeviceName = "always-on node"
+
 // maxPendingJoins is how many join requests a node remembers.
 const maxPendingJoins = 64
 

@@ -33,6 +33,23 @@ func (v *View) IsCarried(device record.Key) bool {
 	return v.Links != nil && slices.Contains(v.Links().Carried, device)
 }
 
+// PeersCalled returns the sessions with a member's name or a network address. The empty string matches all, and so does
+// the name of a member who is reached through other computers.
+func (v *View) PeersCalled(typed string) (ids []replica.SessionID) {
+	for _, p := range v.Peers {
+		owner := ""
+		if v.State != nil {
+			device, _ := v.State.People.Devices.Get(p.Device)
+			m, _ := v.State.People.Members.Get(device.Member)
+			owner = m.Name
+		}
+		if typed == "" || typed == v.Where[p.Session] || text.Same(typed, owner) || v.ownsCarried(typed) {
+			ids = append(ids, p.Session)
+		}
+	}
+	return ids
+}
+
 // ownsCarried reports whether the member with a name has such a device.
 func (v *View) ownsCarried(name string) bool {
 	return v.Links != nil && v.State != nil && slices.ContainsFunc(v.Links().Carried, func(device record.Key) bool {

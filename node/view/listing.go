@@ -8,6 +8,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
+	"coop/crdt/text"
 	"coop/node/outside"
 )
 
@@ -34,6 +35,12 @@ func ListedFor(s *coop.State, l *listing.Listing) (person record.ID, ok bool) {
 		}
 	}
 	return l.Owner, false
+}
+
+// OwnerOf returns the member ID of a listing's owner.
+func OwnerOf(s *coop.State, l listing.Listing) record.ID {
+	m, _ := s.People.Person(l.Owner)
+	return m.ID
 }
 
 // ListingOver reports whether a listing is closed or has expired. One that was posted for someone also ends with their
@@ -74,4 +81,21 @@ func Replacement(s *coop.State, l *listing.Listing) (id record.ID) {
 		}
 	}
 	return id
+}
+
+// Search is a saved search. The user is notified of each new listing that matches it.
+type Search struct {
+	_     struct{} `cbor:",toarray"`
+	Words string
+	Kind  listing.Kind // empty for both offers and needs
+}
+
+// Finds reports whether a listing matches the search.
+func (s Search) Finds(l listing.Listing) bool {
+	return (s.Kind == "" || s.Kind == l.Kind) && listing.NewQuery(s.Words, "").Match(l)
+}
+
+// IsFor reports whether the search is for words, ignoring case and accents.
+func (s Search) IsFor(words string) bool {
+	return listing.Fold(s.Words) == listing.Fold(text.Line(words))
 }

@@ -102,3 +102,28 @@ type Differing struct {
 	Time   int64 // when the difference was found, in Unix milliseconds
 	Fields []document.Mismatch
 }
+
+// Backup describes the last backup made on this device. It is zero if there was none.
+type Backup struct {
+	_       struct{} `cbor:",toarray"`
+	Time    int64    // Unix milliseconds
+	Records uint64   // number of records in it, which are the first in this node's order of arrival
+}
+
+// ReadMark says how far the user has read one conversation on this device.
+type ReadMark struct {
+	_     struct{} `cbor:",toarray"`
+	With  record.ID
+	Place int       // that of the last message to have arrived
+	Last  record.ID // that message
+}
+
+// A Seat describes the co-op's membership of a network, according to the network's node on this computer. Pages are
+// refreshed whenever a field changes.
+type Seat struct {
+	Network    string    // the network's name, or "" if no such node runs
+	ID         record.ID // the co-op's ID there, or zero while it has no access
+	Waits      bool      // whether its join request is unanswered
+	IsMember   bool      // whether it is no longer a guest
+	Applicants int       // how many co-ops ask that node to let them join
+}

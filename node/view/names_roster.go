@@ -59,14 +59,3 @@ func (r lazyRoster) fits(people *member.State) bool {
 	return r.of != nil && r.of.Members.Identity() == people.Members.Identity() &&
 		r.of.Awaited.Identity() == people.Awaited.Identity() && r.of.Persons.Identity() == people.Persons.Identity()
 }
-
-// Labels is like [NewLabels], but reuses the index of names until the co-op's people change.
-func (v *View) Labels() *Labels {
-	if v.Cache == nil {
-		return NewLabels(v.State)
-	}
-	if !v.Cache.roster.fits(v.State.People) {
-		v.Cache.roster = newLazyRoster(v.State.People)
-	}
-	return &Labels{state: v.State, roster: v.Cache.roster}
-}

@@ -3,12 +3,35 @@ package view
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/agnivade/levenshtein"
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 )
+
+var namePunctuation = strings.NewReplacer("'", "", "’", "", "-", " ", ",", " ", ".", " ")
+
+func NameWords(name string) []string {
+	return strings.Fields(namePunctuation.Replace(listing.Fold(name)))
+}
+
+// NameMatches reports whether typed words are the starts or misspellings of the words of a name.
+func NameMatches(words []string, name string) bool {
+	known := NameWords(name)
+	known = append(known, strings.Join(known, ""))
+	unknown := func(typed string) bool {
+		return !slices.ContainsFunc(known, func(word string) bool {
+			return strings.HasPrefix(word, typed) || levenshtein.ComputeDistance(word, typed) <= MaxTypos(typed)
+		})
+	}
+	return len(words) > 0 && (!slices.ContainsFunc(words, unknown) || !unknown(strings.Join(words, "")))
+}
+
+// MaxTypos returns the largest edit distance at which word is taken for a misspelling.
+func MaxTypos(word string) int { return min(utf8.RuneCountInString(word)/3, 2) }
 
 // PlainName returns a name without what people write differently: case, accents, spaces and punctuation.
 func PlainName(name string) string {

@@ -4,10 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/proposal"
 )
 
 // Why is the reason for which the user gets a notification.
@@ -45,6 +43,14 @@ type Notification struct {
 	By       record.ID // who caused it, see maxPerSource
 	Answered bool      // whether the user has done what it asks for
 	Outcome  bool      // whether it reports how a proposal ended
+}
+
+// MarkPending returns a sentence, with a note if what it says still awaits the tellers' confirmation.
+func MarkPending(what *reason.Reason, pending bool) *reason.Reason {
+	if !pending {
+		return what
+	}
+	return reason.New("news/pending", what)
 }
 
 // Seen marks how far the user has read the notifications.
@@ -86,16 +92,3 @@ func (t Thread) compare(id record.ID) int { return t.ID.Compare(id) }
 
 // CommentCode is the code of a notification about a comment. Comments on one subject are merged into one.
 const CommentCode = "news/said"
-
-// PartOfFounding reports whether p is one of the proposals by which a new co-op adopts the latest rules and sets their
-// clauses. The founder's node writes and passes them together with the founding record, so lists leave them out.
-func PartOfFounding(s *coop.State, p proposal.Proposal) bool {
-	if len(p.Voters) != 1 || p.Status != proposal.StatusPassed || len(p.Effects) == 0 {
-		return false
-	}
-	founder, _ := s.People.Members.Get(p.Author)
-	other := func(e proposal.Effect) bool {
-		return e.Kind != proposal.EffectRules && e.Kind != proposal.EffectBylaw && e.Kind != proposal.EffectClass
-	}
-	return founder.Admitted == s.People.Coop && p.Opened == founder.Since && !slices.ContainsFunc(p.Effects, other)
-}

@@ -1,7 +1,9 @@
 package view
 
 import (
+	"cmp"
 	"maps"
+	"slices"
 	"time"
 
 	"coop/crdt/coop"
@@ -14,12 +16,6 @@ import (
 	"coop/crdt/rules/proposal"
 	"coop/node/thread"
 )
-
-// Load is [View.Load], except that it returns the act inside a helper's record.
-func (r *Notifier) Load(ref history.Ref) *record.Record {
-	act, _ := coop.Unwrap(r.View.Load(ref))
-	return act
-}
 
 const (
 	// notificationWindow is how many of the latest records are read for notifications.
@@ -51,6 +47,12 @@ type Notifier struct {
 	Reported map[record.ID]bool        // what a later record has covered: proposals' outcomes, and subjects' own keys
 
 	accepted map[record.ID]bool // the payments that the user accepted in the records read so far
+}
+
+// Load is [View.Load], except that it returns the act inside a helper's record.
+func (r *Notifier) Load(ref history.Ref) *record.Record {
+	act, _ := coop.Unwrap(r.View.Load(ref))
+	return act
 }
 
 // RecentNotifications returns what the latest records mean for the user, whether or not they have muted it. The result
@@ -118,6 +120,27 @@ func (v *View) scanNotifications() NotificationCache {
 	}
 	out.notifications = r.Found
 	return out
+}
+
+// withHouseholds adds to the user's notifications those about the accounts that they share, which others has. It
+// leaves out what the user did, and what they are told anyway.
+func (v *View) withHouseholds(own, others []Notification) []Notification {
+	type event struct {
+		id   record.ID
+		code string
+	}
+	told := map[event]bool{}
+	for _, n := range own {
+		told[event{n.ID, n.What.Code}] = true
+	}
+	for _, n := range others {
+		helper, _ := v.State.People.Acted.Get(n.ID)
+		if e := (event{n.ID, n.What.Code}); n.Why == WhyAccount && n.By != v.Me.ID && helper != v.Me.ID && !told[e] {
+			own, told[e] = append(own, n), true
+		}
+	}
+	slices.SortStableFunc(own, func(a, b Notification) int { return cmp.Compare(b.Place, a.Place) })
+	return own
 }
 
 // keepingActs returns a view that loads acts from the previous scan if it can, and keeps them in next. Each scan reads

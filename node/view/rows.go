@@ -1,13 +1,6 @@
 package view
 
-import (
-	"iter"
-
-	"coop/crdt/reason"
-	"coop/crdt/record"
-	"coop/crdt/table"
-	"coop/internal/parse"
-)
+import "iter"
 
 // maxRowsSearched bounds the work of [MayHave], which runs for every page.
 const maxRowsSearched = 200
@@ -29,22 +22,6 @@ func NotEmpty[V any](items iter.Seq[V]) bool {
 		return true
 	}
 	return false
-}
-
-// FindRow returns the only row whose ID starts with typed. If there is none, it returns the error none.
-func FindRow[V any](t table.Table[record.ID, V], typed string, none *reason.Reason) (row V, err error) {
-	typed = parse.Prefix(typed)
-	switch id, n := FindPrefix(t, typed); {
-	case len(typed) < parse.MinPrefix:
-		return row, reason.New("id/short", typed, parse.MinPrefix)
-	case n == 0:
-		return row, none
-	case n > 1:
-		return row, reason.New("id/several", typed, n)
-	default:
-		row, _ = t.Get(id)
-		return row, nil
-	}
 }
 
 // FirstOf yields the first n items.

@@ -12,32 +12,6 @@ import (
 	"coop/crdt/rules/proposal"
 )
 
-// MarkPending returns a sentence, with a note if what it says still awaits the tellers' confirmation.
-func MarkPending(what *reason.Reason, pending bool) *reason.Reason {
-	if !pending {
-		return what
-	}
-	return reason.New("news/pending", what)
-}
-
-// resultPending reports whether a proposal has ended only in the provisional state.
-func (v *View) resultPending(id record.ID) bool {
-	p, ok := v.State.Proposals.Proposals.Get(id)
-	committed, _ := v.State.Committed.Proposals.Proposals.Get(id)
-	return ok && p.Status != proposal.StatusOpen && p.Status != committed.Status
-}
-
-// TaskPending reports whether a task follows from a decision or a payment that is not confirmed yet.
-func (v *View) TaskPending(t Task) bool {
-	switch {
-	case t.Budget != nil:
-		return v.resultPending(t.Budget.Proposal)
-	case t.Payment != nil:
-		return !t.Payment.Asked && !v.State.InLog(t.Payment.ID)
-	}
-	return v.resultPending(t.Subject())
-}
-
 // TaskKind identifies a kind of [Task]. The values appear in the JSON API and do not change.
 type TaskKind string
 
@@ -49,6 +23,14 @@ type TaskSource struct {
 	BeforeUpgrade bool // whether it can be done while the co-op must upgrade, or only informs
 	ForAccount    bool // whether it goes with an account, so that its helpers can do it
 	Awaited       bool // for those: whether someone waits for an answer
+}
+
+// TaskSources returns every subject's kinds of tasks, in display order.
+func (v *View) TaskSources() (sources []TaskSource) {
+	for _, t := range v.Subjects {
+		sources = append(sources, t.Tasks...)
+	}
+	return sources
 }
 
 // Task is something that the user is asked to do. The fields after Dismiss are its subject: a task sets those that
@@ -71,6 +53,38 @@ type Task struct {
 	About    record.ID // a [Item]
 }
 
+// Subject returns the ID of what a task is about, or zero.
+func (t Task) Subject() record.ID {
+	switch {
+	case t.Proposal != nil:
+		return t.Proposal.ID
+	case t.Payment != nil:
+		return t.Payment.ID
+	case t.Listing != nil:
+		return t.Listing.ID
+	}
+	return t.About
+}
+
+// Names returns the arguments of a task's sentence that tell it from others of its kind. Amounts and counts are left
+// out, since they change while the task stays the same.
+func (t Task) Names() []reason.Arg {
+	return slices.DeleteFunc(slices.Clone(t.What.Args), func(a reason.Arg) bool {
+		return a.Kind != reason.KindID && a.Kind != reason.KindKey && a.Kind != reason.KindText
+	})
+}
+
+// TaskPending reports whether a task follows from a decision or a payment that is not confirmed yet.
+func (v *View) TaskPending(t Task) bool {
+	switch {
+	case t.Budget != nil:
+		return v.resultPending(t.Budget.Proposal)
+	case t.Payment != nil:
+		return !t.Payment.Asked && !v.State.InLog(t.Payment.ID)
+	}
+	return v.resultPending(t.Subject())
+}
+
 // TaskList holds the tasks of one kind, the most urgent first.
 type TaskList struct {
 	Kind   TaskKind
@@ -87,14 +101,6 @@ func (l *TaskList) AddUpTo(limit int, t Task) {
 	} else {
 		l.Hidden++
 	}
-}
-
-// TaskSources returns every subject's kinds of tasks, in display order.
-func (v *View) TaskSources() (sources []TaskSource) {
-	for _, t := range v.Subjects {
-		sources = append(sources, t.Tasks...)
-	}
-	return sources
 }
 
 // WithoutDismissed removes the tasks that the user has dismissed.
@@ -125,24 +131,3 @@ func Interleave[T any](items []T, person func(T) record.ID) []T {
 
 // MaxTaskScan limits how many lines of an account are examined for a task.
 const MaxTaskScan = 1000
-
-// Subject returns the ID of what a task is about, or zero.
-func (t Task) Subject() record.ID {
-	switch {
-	case t.Proposal != nil:
-		return t.Proposal.ID
-	case t.Payment != nil:
-		return t.Payment.ID
-	case t.Listing != nil:
-		return t.Listing.ID
-	}
-	return t.About
-}
-
-// Names returns the arguments of a task's sentence that tell it from others of its kind. Amounts and counts are left
-// out, since they change while the task stays the same.
-func (t Task) Names() []reason.Arg {
-	return slices.DeleteFunc(slices.Clone(t.What.Args), func(a reason.Arg) bool {
-		return a.Kind != reason.KindID && a.Kind != reason.KindKey && a.Kind != reason.KindText
-	})
-}

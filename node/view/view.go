@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/node/seal"
@@ -54,42 +54,6 @@ type View struct {
 	own      *View                // the user's own view, if this one is from [View.OnBehalfOf]
 }
 
-// OpenProposals returns the undecided proposals, sorted by ID. The result is cached and must not be modified.
-func (v *View) OpenProposals() []*proposal.Proposal {
-	if v.open == nil {
-		for id := range v.State.Proposals.Undecided.All() {
-			p, _ := v.State.Proposals.Proposals.Get(id)
-			v.open = append(v.open, &p)
-		}
-	}
-	return v.open
-}
-
-// UnderVote reports whether an open proposal has an effect that matches.
-func (v *View) UnderVote(matches func(proposal.Effect) bool) bool {
-	return slices.ContainsFunc(v.OpenProposals(), func(p *proposal.Proposal) bool {
-		return slices.ContainsFunc(p.Effects, matches)
-	})
-}
-
-// Owner returns the ID under which the history records this device's owner. It is the member ID, unless the device was
-// added by a recovery.
-func (v *View) Owner() record.ID {
-	h := v.Coop.History()
-	if tips := h.TipsOf(v.Device); len(tips) > 0 {
-		return h.At(tips[0]).Owner
-	}
-	return v.State.People.OwnerOf(v.Device)
-}
-
-// FormerMember returns the owner of this device if they have left the co-op or were expelled. [View.Me] is zero
-// then, but they can still read their account.
-func (v *View) FormerMember() (member.Member, bool) {
-	device, _ := v.State.People.Devices.Get(v.Device)
-	m, ok := v.State.People.Members.Get(device.Member)
-	return m, ok && m.Gone()
-}
-
 // Incomplete returns a warning if this node is known to lack records that are on their way, so that a search may
 // miss results. It returns nil otherwise.
 func (v *View) Incomplete() *reason.Reason {
@@ -103,15 +67,30 @@ func (v *View) Incomplete() *reason.Reason {
 	return nil
 }
 
-// Wrote returns the timestamp of a device's latest record by the device's own clock, or zero if there is none.
-func (v *View) Wrote(device record.Key) (at time.Time) {
-	h := v.Coop.History()
-	for _, tip := range h.TipsOf(device) {
-		if t := time.UnixMilli(h.At(tip).Time); t.After(at) {
-			at = t
-		}
+// Limits returns the limits that the user has reached, each as the error that it would cause.
+func (v *View) Limits() (all []*reason.Reason) {
+	if v.Me.ID == (record.ID{}) {
+		return nil
 	}
-	return at
+	if err := v.Coop.Backlogged(v.Device); err != nil {
+		all = append(all, reason.Of(err))
+	}
+	if n, _ := v.State.Proposals.Open.Get(v.Me.ID); n >= proposal.MaxOpen {
+		all = append(all, reason.New("proposal/many-open", v.Me.ID, n))
+	}
+	if n, _ := v.State.Ledger.Begun.Get(v.Me.ID); n >= ledger.MaxWaiting {
+		all = append(all, reason.New("payment/many-waiting", n, v.Me.ID))
+	}
+	if len(v.Me.Devices) >= member.MaxDevices {
+		all = append(all, reason.New("device/too-many", v.Me.ID, member.MaxDevices))
+	}
+	if len(v.Me.Carries) >= member.MaxCarried && v.State.People.Carried.Has(v.Me.Carries[0]) {
+		all = append(all, reason.New("card/many-carried", member.MaxCarried))
+	}
+	if i := slices.IndexFunc(v.Peers, func(p replica.Peer) bool { return p.Delays }); i >= 0 {
+		all = append(all, reason.New("staging/yours", v.Peers[i].Device))
+	}
+	return all
 }
 
 // InPast reports whether the record id is an ancestor of the record act. It is false if either is not stored.
@@ -121,26 +100,6 @@ func (v *View) InPast(id, act record.ID) bool {
 	b, held := h.Find(act)
 	return has && held && h.InPast(a, b)
 }
-
-// TextOf returns the version of the text with which a proposal was opened. It returns an error if that version cannot
-// be read, because no rule stops a member from naming a text that does not exist.
-func TextOf(c *coop.Coop, p proposal.Proposal) (text string, unread error) {
-	if p.Doc == (record.ID{}) {
-		return "", nil
-	}
-	if len(p.Version) == 0 {
-		return "", reason.New("version/empty")
-	}
-	if made, held := c.History().Find(p.Doc); held && document.Erasable(c.History().At(made).Kind) {
-		return "", reason.New("document/unknown", p.Doc) // a text that is voted on must not be erasable
-	}
-	passages, err := c.Library().Passages(p.Doc, p.Version, "text")
-	return document.Flat(passages), err
-}
-
-// AddedItself reports whether this device was set up with the recovery phrase, alone or with a backup, instead of
-// being approved from another device.
-func (v *View) AddedItself() bool { return v.IsSelfAdded(v.Device) }
 
 // Section calls build, which computes one part of a view. If that panics, the rest of the view
 // can still be shown: Section adds a warning to [Local.Bugs].
@@ -153,21 +112,4 @@ func (v *View) Section(build func()) {
 			v.Bugs = append(v.Bugs, warning)
 		}
 	}
-}
-
-// Restored reports whether this device was set up from the recovery phrase or a backup in place of another, which is
-// probably lost. It is false for a device that the user chose to add.
-func (v *View) Restored() bool { return v.AddedItself() && !v.Origin.Added }
-
-// IsSelfAdded reports whether a device has signed the record that added it.
-func (v *View) IsSelfAdded(device record.Key) bool {
-	h := v.Coop.History()
-	ref, held := h.IntroducedBy(device)
-	return held && h.At(ref).Kind == member.KindDeviceAdd && h.At(ref).Device == device
-}
-
-// IsMe reports whether an owner ID from the history is the user's.
-func (v *View) IsMe(owner record.ID) bool {
-	m, ok := v.State.People.Person(owner)
-	return ok && m.ID == v.Me.ID
 }

@@ -5,7 +5,9 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/rules/allowance"
+	"coop/crdt/rules/bank"
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/order"
 	"coop/node/view"
@@ -31,6 +33,32 @@ func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
 func InvoiceTotal(v invoice.Invoice) reason.Amount {
 	return reason.Amount{N: v.Sum().Total, Unit: v.Unit}
 }
+
+// OwedAfterCredits is like [invoice.Invoice.Owed], less the credit notes and write-offs that name v and are posted.
+// A withdrawal, or a correction in a customer's favour, also counts only once it is posted.
+func OwedAfterCredits(s *coop.State, v invoice.Invoice) int64 {
+	owed := v.Owed()
+	if followsLedger(v) {
+		owed -= s.Allowances.Held(v.ID, v.Supplier)
+	}
+	for c := range s.Invoices.CreditsOf(v.ID) {
+		owed += c.Owed() - s.Allowances.Held(c.ID, c.Supplier)
+	}
+	return owed
+}
+
+// CreditedAfter returns the part of [OwedAfterCredits] that comes from credit notes after a day.
+func CreditedAfter(s *coop.State, id record.ID, day bank.Day) (owed int64) {
+	for c := range s.Invoices.CreditsOf(id) {
+		if c.Day > day {
+			owed += c.Owed() - s.Allowances.Held(c.ID, c.Supplier)
+		}
+	}
+	return owed
+}
+
+// IsCredit reports whether id is a credit note or a write-off that counts as part of the invoice that it reduces.
+func IsCredit(s *coop.State, id record.ID) bool { return s.Invoices.DebtOf(id) != id }
 
 // One signature corrects or withdraws an invoice, but a change that costs the co-op more than its author's allowance is
 // posted only after a second. Until then the change shows as waiting, and a withdrawn invoice still counts.

@@ -2,7 +2,6 @@ package debts
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"slices"
 
@@ -320,83 +319,4 @@ func offset(all []Owed, ofPerson bool) {
 			}
 		}
 	}
-}
-
-// PaidByDay returns what was paid for an invoice on each day, with the sign of its total. assumed is the day of a part
-// that no line names, or 0.
-func (c *OwedCache) PaidByDay(s *coop.State, v invoice.Invoice) (paid map[bank.Day]int64, assumed bank.Day) {
-	causes, sign := []record.ID{v.ID}, int64(-1)
-	for _, p := range v.Parts {
-		causes = append(causes, p.Order)
-	}
-	if v.Direct.Issued {
-		sign = 1
-	}
-	u, _ := Debt(s, v.ID)
-	unnamed, paid := u.Total-c.Settlement(s, u, causes...).Left, map[bank.Day]int64{}
-	for k, amount := range linesPaying(s, v.Supplier, causes...) {
-		paid[k.Day], unnamed, assumed = paid[k.Day]+sign*amount, unnamed-amount, max(assumed, k.Day)
-	}
-	early, came, went := refundedPrepayment(s, v, u.Total)
-	if early != 0 {
-		paid[came], paid[went] = paid[came]+sign*early, paid[went]-sign*early
-	}
-	if unnamed = Within(unnamed, u.Total); unnamed == 0 {
-		return paid, came
-	}
-	assumed = cmp.Or(likelyPayday(s, v, unnamed, early), c.offsetDay(s, v), assumed, v.Day)
-	paid[assumed] += sign * unnamed
-	return paid, assumed
-}
-
-// OpeningPaidByDay returns what the lines of each day paid of a party's opening balance, whether they name it or not.
-// Money that names no debt pays the oldest, so the earliest such lines count.
-func (c *OwedCache) OpeningPaidByDay(s *coop.State, party record.ID) map[bank.Day]int64 {
-	u, ok := Debt(s, party)
-	if !ok {
-		return nil
-	}
-	paid := map[bank.Day]int64{}
-	unnamed := u.Total - c.Settlement(s, u, party).Left
-	for k, amount := range linesPaying(s, party, party) {
-		paid[k.Day] += amount
-		unnamed -= amount
-	}
-	unnamed = Within(unnamed, u.Total)
-	spare := map[bank.Day]int64{}
-	for e, p := range s.Ledger.Statement(ledger.AccountKey{Unit: u.Unit, Owner: party}, 0) {
-		l, isLine := s.Bank.LineOf(p.ID)
-		if !isLine || Within(e.Change, unnamed) == 0 || len(s.Bank.PurposeOf(l.Key).Split) > 0 {
-			continue
-		}
-		spare[l.Day] += e.Change
-		for _, named := range s.Bank.PurposeOf(l.Key).Pays {
-			spare[l.Day] -= named.Amount
-		}
-	}
-	for _, day := range slices.Sorted(maps.Keys(spare)) {
-		part := Within(spare[day], unnamed)
-		paid[day] += part
-		unnamed -= part
-	}
-	return paid
-}
-
-// offsetDay returns when an invoice and a credit note that names none were set against each other, or 0. That is the
-// credit note's date, so that their taxes cancel out. v is either, and the other is the nearest that fits.
-func (c *OwedCache) offsetDay(s *coop.State, v invoice.Invoice) (day bank.Day) {
-	nearest := bank.Day(bank.MaxDay)
-	for o := range s.Invoices.From(v.Supplier) {
-		distance := max(o.Day-v.Day, v.Day-o.Day)
-		if Within(-o.Owed(), v.Owed()) == 0 || o.Unit != v.Unit || distance >= nearest {
-			continue
-		}
-		if u, ok := Debt(s, o.ID); ok && uncovered(s, u, bank.Key{}) != c.Settlement(s, u, o.ID).Left {
-			day, nearest = o.Day, distance
-			if v.Sum().Total < 0 {
-				day = v.Day
-			}
-		}
-	}
-	return day
 }

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/crdt/text"
 	"coop/internal/alphabet"
 	"coop/node/reminder"
 	"coop/node/view"
@@ -89,43 +88,6 @@ func CheckEntitled(v *view.View, p proposal.Proposal) error {
 		return reason.New("board/class-elects", class.Name)
 	}
 	return nil
-}
-
-// electBoardTasks waits until the co-op has more voters than the board has seats, since it needs no board before.
-func electBoardTasks(v *view.View) (list view.TaskList) {
-	voters := v.State.People.Voters()
-	underWay := func(g member.SeatGroup) bool {
-		return UnderElection(v, g.Role) != nil || Nominations(v, g.Role) != nil
-	}
-	for _, b := range Boards(v) {
-		if len(voters) <= b.Size() || !slices.Contains(voters, v.Me.ID) {
-			continue
-		}
-		if !CanMeet(v, b) && !slices.ContainsFunc(b.Seats, underWay) {
-			term, _ := v.State.Proposals.Terms.Get(proposal.RoleName(b.Seats[0].Role))
-			list.Add(view.Task{
-				What:    reason.New("task/elect-board", b.Name),
-				Dismiss: view.DismissKey(TaskElectBoard, b.Name+term.Election.String()),
-			})
-		}
-	}
-	return list
-}
-
-// renewBoardTasks tells a board's members when less than a tenth of its total is left.
-func renewBoardTasks(v *view.View) (list view.TaskList) {
-	for _, b := range Boards(v) {
-		renews := func(e proposal.Effect) bool {
-			return e.Kind == proposal.EffectBoardRenew && text.Same(e.Name, b.Name)
-		}
-		if v.Me.SitsOn(b) && 10*b.Left() < b.Total && !v.UnderVote(renews) {
-			list.Add(view.Task{
-				What:    reason.New("task/renew-board", b.Name, reason.Amount{N: b.Left(), Unit: b.Unit}),
-				Dismiss: view.DismissKey(TaskRenewBoard, b.Name+b.Renewed.String()),
-			})
-		}
-	}
-	return list
 }
 
 func identifyBoard(s *coop.State, id record.ID) view.Item {

@@ -23,6 +23,18 @@ func ConfirmsForBoard(v *view.View, p proposal.Proposal, director record.ID, lat
 		slices.Contains(s.Supporters(v.State.People, p), director)
 }
 
+// signsForBoard reports whether a late vote on p still serves as a director's signature.
+func signsForBoard(v *view.View, p proposal.Proposal, late proposal.Vote) bool {
+	s := v.State.Proposals
+	poll := s.PollOf(p.ID)
+	if !poll.BoardItem(p) {
+		return false
+	}
+	confirms := ConfirmsForBoard(v, p, v.Me.ID, late) &&
+		(p.Status != proposal.StatusRejected || poll.End == proposal.EndUnsigned)
+	return confirms || !poll.Board.Applies
+}
+
 // checkNoUnseenYesSigns refuses a conclusion after which a board's item would wait for a director's signature, unless
 // the rules have [member.SeenSignatures]. Without that, a yes which is still on its way would be the signature, even
 // if its director has replaced it.

@@ -2,7 +2,6 @@ package decide
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"coop/crdt/coop"
@@ -14,7 +13,6 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/menu"
 	"coop/crdt/rules/proposal"
-	"coop/crdt/text"
 	"coop/internal/parse"
 	"coop/node/reminder"
 	"coop/node/view"
@@ -61,6 +59,23 @@ func FindMeeting(s *coop.State, typed string) (meeting.Meeting, error) {
 // MeetingText returns a version of an agenda or of meeting minutes. See [view.TextOf].
 func MeetingText(v *view.View, doc record.ID, version []record.ID) (string, error) {
 	return view.TextOf(v.Coop, proposal.Proposal{Doc: doc, Version: version})
+}
+
+// MeetingEnd returns when a meeting ends, in Unix milliseconds.
+func MeetingEnd(v *view.View, m meeting.Meeting) int64 {
+	if a, ok := v.State.Proposals.Assemblies.Get(m.ID); ok {
+		return a.Notice().End
+	}
+	return min(m.Start+meeting.UsualLength, record.MaxTime)
+}
+
+// FindMeetingID returns the ID of the meeting that has an ID prefix, if polls may still name it.
+func FindMeetingID(v *view.View, typed string) (record.ID, error) {
+	if _, err := view.FindRow(v.State.Proposals.Meetings, typed, reason.New("poll/meeting-none", typed)); err != nil {
+		return record.ID{}, err
+	}
+	id, _ := view.FindPrefix(v.State.Proposals.Meetings, parse.Prefix(typed))
+	return id, nil
 }
 
 // TakesAttendance reports whether it is late enough to record attendance at m.
@@ -256,36 +271,4 @@ func notifyOfMeeting(r *view.Notifier, n view.Notification, kind string, ref his
 			r.Notify(n, view.WhyAll, b.Meeting, reason.New("news/meeting-addendum", b.Meeting))
 		}
 	}
-}
-
-// findAttendees is [view.FindMember] for a long list, in time that grows only with its length and the membership. It
-// returns the IDs in the order of the list.
-func findAttendees(s *coop.State, list []string) (ids []record.ID, err error) {
-	byName, byID := map[string][]member.Member{}, map[string][]member.Member{}
-	for id, m := range s.People.Members.All() {
-		for _, name := range m.Names() {
-			folded := text.Fold(name)
-			byName[folded] = append(byName[folded], m)
-		}
-		start := id.String()[:parse.MinPrefix]
-		byID[start] = append(byID[start], m)
-	}
-	for _, typed := range list {
-		typed = strings.TrimSpace(typed)
-		found, prefix := slices.Clip(byName[text.Fold(typed)]), parse.Prefix(typed)
-		for _, m := range byID[prefix[:min(len(prefix), parse.MinPrefix)]] {
-			if parse.MatchesID(m.ID, typed) {
-				found = append(found, m)
-			}
-		}
-		if len(found) != 1 || view.IsFormerName(found[0], typed) { // FindMember decides, or says what is wrong
-			m, err := view.FindMember(s, typed)
-			found = []member.Member{m}
-			if err != nil {
-				return nil, err
-			}
-		}
-		ids = append(ids, found[0].ID)
-	}
-	return ids, nil
 }

@@ -7,11 +7,14 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/meeting"
+	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/command"
 	"coop/node/view"
 )
@@ -156,6 +159,38 @@ func (cmd SignMinutes) present(a *command.Author, m meeting.Meeting) ([]record.I
 	return record.SortIDs(ids), err
 }
 
+// findAttendees is [view.FindMember] for a long list, in time that grows only with its length and the membership. It
+// returns the IDs in the order of the list.
+func findAttendees(s *coop.State, list []string) (ids []record.ID, err error) {
+	byName, byID := map[string][]member.Member{}, map[string][]member.Member{}
+	for id, m := range s.People.Members.All() {
+		for _, name := range m.Names() {
+			folded := text.Fold(name)
+			byName[folded] = append(byName[folded], m)
+		}
+		start := id.String()[:parse.MinPrefix]
+		byID[start] = append(byID[start], m)
+	}
+	for _, typed := range list {
+		typed = strings.TrimSpace(typed)
+		found, prefix := slices.Clip(byName[text.Fold(typed)]), parse.Prefix(typed)
+		for _, m := range byID[prefix[:min(len(prefix), parse.MinPrefix)]] {
+			if parse.MatchesID(m.ID, typed) {
+				found = append(found, m)
+			}
+		}
+		if len(found) != 1 || view.IsFormerName(found[0], typed) { // FindMember decides, or says what is wrong
+			m, err := view.FindMember(s, typed)
+			found = []member.Member{m}
+			if err != nil {
+				return nil, err
+			}
+		}
+		ids = append(ids, found[0].ID)
+	}
+	return ids, nil
+}
+
 // WriteMinutes replaces the text of a meeting's minutes until they are final. To merge with concurrent edits, use
 // [EditText] on the meeting's draft.
 type WriteMinutes struct {
@@ -213,3 +248,38 @@ var MeetingEffects = []command.EffectSpec{{
 		command.PersonField(command.TraderStatuses), command.TextField("work", ",TASK", reason.New("form/task")),
 	},
 }}
+
+// MeetAsPolled calls a meeting at the time that won a poll, with the poll's title and with its text as the agenda.
+type MeetAsPolled struct {
+	Proposal  string `json:"proposal"`
+	Time      string `json:"time,omitempty"` // when it starts, such as "18:00"; required if a whole day won
+	Place     string `json:"place,omitempty"`
+	Secretary string `json:"secretary,omitempty"` // a name or id; by default, someone who can come
+}
+
+func (cmd MeetAsPolled) Records(a *command.Author) ([]command.Unsigned, error) {
+	p, err := view.FindProposal(a.State, cmd.Proposal)
+	date, won := ChosenDateOf(a.View, p)
+	switch {
+	case err != nil:
+		return nil, err
+	case !won:
+		return nil, reason.New("date/no-winner")
+	case date.Meeting != record.ID{}:
+		return nil, reason.New("date/called", date.Meeting)
+	case date.WholeDay && cmd.Time == "":
+		return nil, reason.New("date/needs-time")
+	}
+	agenda, _ := view.TextOf(a.Coop, p) // the title will do
+	call := CallMeeting{
+		Title: p.Title, Agenda: cmp.Or(strings.TrimSpace(agenda), p.Title), Place: cmd.Place, Secretary: cmd.Secretary,
+		Start: date.Start.Format(time.DateOnly) + " " + cmp.Or(cmd.Time, date.Start.Format("15:04")),
+	}
+	if cmd.Secretary == "" && date.Secretary != (record.ID{}) {
+		call.Secretary = date.Secretary.String()
+	}
+	if cmd.Time == "" && !date.End.IsZero() {
+		call.End = date.End.Format("2006-01-02 15:04")
+	}
+	return call.Records(a)
+}

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/tally"
 	"coop/crdt/text"
 	"coop/node/command"
 	"coop/node/internal/input"
@@ -230,4 +231,26 @@ type DemandVote struct {
 func (cmd DemandVote) Records(a *command.Author) ([]command.Unsigned, error) {
 	p, _, err := findItem(a, cmd.Proposal, 0)
 	return command.FieldRecord(proposal.KindDemand, proposal.ItemBody{Poll: p.ID}), err
+}
+
+// WitnessCount confirms a count that demands have suspended, as a member who was in the room. As a director, it
+// confirms that the board carried a motion, whatever their own vote was. A scrutineer can do that in place of a
+// director who has no device.
+type WitnessCount struct {
+	Proposal string `json:"proposal"`
+}
+
+func (cmd WitnessCount) Records(a *command.Author) ([]command.Unsigned, error) {
+	p, poll, err := findItem(a, cmd.Proposal, 0)
+	item, _ := a.State.Proposals.Items.Get(p.ID)
+	// The officers' conclusion may already have been enough, but a further confirmation does no harm.
+	spare := poll.Declared.Applies && poll.BoardItem(p) && poll.Type.Motion() && item.Close.Agreed() &&
+		p.Status != proposal.StatusRejected && slices.Contains(p.Voters, a.Me.ID)
+	if spare || a.State.Proposals.MayConfirm(a.State.People, p, a.Me.ID) {
+		inFavour := func(answer tally.Answer) bool { return answer.Stance == tally.InFavour }
+		kind, body := poll.BallotRecord(poll.Revision, []int{slices.IndexFunc(poll.Type.Answers(), inFavour)}, "")
+		return []command.Unsigned{{Kind: kind, Body: body}}, err
+	}
+	return command.FieldRecord(proposal.KindWitness, proposal.WitnessBody{Poll: p.ID, Count: item.Witnessed(p, poll)}),
+		err
 }

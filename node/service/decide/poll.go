@@ -10,7 +10,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/proposal"
-	"coop/internal/parse"
 	"coop/node/reminder"
 	"coop/node/view"
 )
@@ -121,15 +120,6 @@ func notifyOfPoll(r *view.Notifier, n view.Notification, kind string, ref histor
 			r.Notify(n, view.WhyYours, n.By, reason.New("news/proxy", n.By))
 		}
 	}
-}
-
-// FindMeetingID returns the ID of the meeting that has an ID prefix, if polls may still name it.
-func FindMeetingID(v *view.View, typed string) (record.ID, error) {
-	if _, err := view.FindRow(v.State.Proposals.Meetings, typed, reason.New("poll/meeting-none", typed)); err != nil {
-		return record.ID{}, err
-	}
-	id, _ := view.FindPrefix(v.State.Proposals.Meetings, parse.Prefix(typed))
-	return id, nil
 }
 
 // pollOutcome words the end of a poll that neither passes nor fails a question. It returns nil for other proposals.

@@ -66,15 +66,3 @@ func VotedLate(v *view.View, p proposal.Proposal) bool {
 	counted, voted := s.Voted(p.ID, v.Me.ID)
 	return !voted || !slices.Equal(s.MarkingOf(counted).Marks, s.MarkingOf(last).Marks)
 }
-
-// signsForBoard reports whether a late vote on p still serves as a director's signature.
-func signsForBoard(v *view.View, p proposal.Proposal, late proposal.Vote) bool {
-	s := v.State.Proposals
-	poll := s.PollOf(p.ID)
-	if !poll.BoardItem(p) {
-		return false
-	}
-	confirms := ConfirmsForBoard(v, p, v.Me.ID, late) &&
-		(p.Status != proposal.StatusRejected || poll.End == proposal.EndUnsigned)
-	return confirms || !poll.Board.Applies
-}

@@ -14,6 +14,72 @@ import (
 	"coop/node/view"
 )
 
+const TaskVote view.TaskKind = "vote" // vote on an open proposal
+
+// ProposalSubject is the [view.Subject] of proposals and votes.
+var ProposalSubject = view.Subject{
+	Tasks:          []view.TaskSource{{Kind: TaskVote, Find: voteTasks, BeforeUpgrade: true}},
+	Kinds:          []view.ItemKind{{Name: "proposal", Reminders: reminder.Decisions}},
+	DescribeRecord: describeDecision,
+	Notify:         notifyOfOutcomes,
+	NotifyOfOthers: notifyOfProposal,
+}
+
+// awaitedVotes is a result of [AwaitingVote]. It names its voter and time, because callers change both on a desk.
+type awaitedVotes struct {
+	voter record.ID
+	at    time.Time
+	open  []*proposal.Proposal
+}
+
+// AwaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
+func AwaitingVote(v *view.View) (open []*proposal.Proposal) {
+	if a, known := view.Recall[awaitedVotes](v); known && a.voter == v.Me.ID && a.at.Equal(v.Now) {
+		return slices.Clone(a.open)
+	}
+	for _, p := range v.OpenProposals() {
+		if AwaitsVote(v, *p) && !VotingStopped(v, *p) {
+			open = append(open, p)
+		}
+	}
+	view.Remember(v, awaitedVotes{v.Me.ID, v.Now, slices.Clone(open)})
+	return open
+}
+
+// AwaitsVote reports whether p lacks the user's vote and is ready to take it.
+func AwaitsVote(v *view.View, p proposal.Proposal) bool {
+	s := v.State.Proposals
+	return s.Asked(p, v.Me.ID) && !VotingStopped(v, p) && CheckBallotOffered(v, p) == nil &&
+		(!s.PollOf(p.ID).Encrypted() || v.Coop.CheckSecretVoting(p.ID) == nil)
+}
+
+func voteTasks(v *view.View) (list view.TaskList) {
+	open := append(AwaitingVote(v), awaitingAddedVote(v)...)
+	slices.SortFunc(open, func(a, b *proposal.Proposal) int {
+		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
+	})
+	upgrade, _ := v.UpgradeVote()
+	for _, p := range view.Interleave(open, func(p *proposal.Proposal) record.ID { return p.Author }) {
+		if upgrade != nil && p.ID == upgrade.ID {
+			continue // it has a task of its own
+		}
+		what := reason.New("task/vote", p.ID)
+		if _, before := v.State.Proposals.LastVote(p.ID, v.Me.ID); before {
+			what = describeRevote(v, p.ID)
+		}
+		list.Add(view.Task{What: what, Proposal: p})
+	}
+	return list
+}
+
+// describeRevote words the task of someone who voted on an earlier revision of a poll.
+func describeRevote(v *view.View, id record.ID) *reason.Reason {
+	if v.State.Proposals.PollOf(id).Type.Motion() {
+		return reason.New("task/vote-again", id)
+	}
+	return reason.New("task/vote-on-option", id)
+}
+
 func describeDecision(_ *view.View, r *record.Record) *reason.Reason {
 	var open proposal.OpenBody
 	var cast proposal.CastBody
@@ -100,55 +166,4 @@ func notifyOutcome(r *view.Notifier, n view.Notification, id record.ID) {
 		return
 	}
 	r.Notify(n, why, id, reason.New(code, id))
-}
-
-const TaskVote view.TaskKind = "vote" // vote on an open proposal
-
-// ProposalSubject is the [view.Subject] of proposals and votes.
-var ProposalSubject = view.Subject{
-	Tasks:          []view.TaskSource{{Kind: TaskVote, Find: voteTasks, BeforeUpgrade: true}},
-	Kinds:          []view.ItemKind{{Name: "proposal", Reminders: reminder.Decisions}},
-	DescribeRecord: describeDecision,
-	Notify:         notifyOfOutcomes,
-	NotifyOfOthers: notifyOfProposal,
-}
-
-// awaitedVotes is a result of [AwaitingVote]. It names its voter and time, because callers change both on a desk.
-type awaitedVotes struct {
-	voter record.ID
-	at    time.Time
-	open  []*proposal.Proposal
-}
-
-// AwaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
-func AwaitingVote(v *view.View) (open []*proposal.Proposal) {
-	if a, known := view.Recall[awaitedVotes](v); known && a.voter == v.Me.ID && a.at.Equal(v.Now) {
-		return slices.Clone(a.open)
-	}
-	for _, p := range v.OpenProposals() {
-		if AwaitsVote(v, *p) && !VotingStopped(v, *p) {
-			open = append(open, p)
-		}
-	}
-	view.Remember(v, awaitedVotes{v.Me.ID, v.Now, slices.Clone(open)})
-	return open
-}
-
-func voteTasks(v *view.View) (list view.TaskList) {
-	open := append(AwaitingVote(v), awaitingAddedVote(v)...)
-	slices.SortFunc(open, func(a, b *proposal.Proposal) int {
-		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
-	})
-	upgrade, _ := v.UpgradeVote()
-	for _, p := range view.Interleave(open, func(p *proposal.Proposal) record.ID { return p.Author }) {
-		if upgrade != nil && p.ID == upgrade.ID {
-			continue // it has a task of its own
-		}
-		what := reason.New("task/vote", p.ID)
-		if _, before := v.State.Proposals.LastVote(p.ID, v.Me.ID); before {
-			what = describeRevote(v, p.ID)
-		}
-		list.Add(view.Task{What: what, Proposal: p})
-	}
-	return list
 }

@@ -2,7 +2,6 @@ package decide
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
@@ -13,6 +12,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
+	"coop/internal/parse"
 	"coop/node/command"
 	"coop/node/internal/input"
 	"coop/node/service/tellers"
@@ -96,6 +96,30 @@ func OpenWithText(a *command.Author, t proposal.Terms, text string) ([]command.U
 		return body
 	}
 	return append(draft, opening), err
+}
+
+// ProposeEach opens a proposal for each list of effects, and numbers them if there are several.
+func ProposeEach(a *command.Author, title string, effects [][]proposal.Effect) (all []command.Unsigned, err error) {
+	for i := range effects {
+		t, err := OpenProposal{Title: title}.Resolve(a)
+		if err != nil {
+			return nil, err
+		}
+		t.Effects = effects[i]
+		t.Rule = proposal.RuleFor(t.Effects)
+		if len(effects) > 1 {
+			t.Title += fmt.Sprintf(" (%d/%d)", i+1, len(effects))
+		}
+		if err := cmp.Or(CheckEffectsApply(a, t.Effects), SetDeadline(a, &t, 0)); err != nil {
+			return nil, err
+		}
+		opening, err := OpenWithText(a, t, "")
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, opening...)
+	}
+	return all, nil
 }
 
 // Terms returns the body that w would sign now, except that a new text is left out.
@@ -200,17 +224,6 @@ func readDeadline(a *command.Author, cmd OpenProposal, t proposal.Terms) (int64,
 	return at, nil
 }
 
-// checkNoConflicts refuses a draft in which concurrent edits changed the same words.
-func checkNoConflicts(a *command.Author, text record.ID) error {
-	passages, err := a.Coop.Library().Passages(text, nil, "text")
-	for _, p := range passages {
-		if len(p.Sides) > 0 {
-			return reason.New("draft/apart", p.String())
-		}
-	}
-	return err
-}
-
 // openDays returns the voting period in days: typed, or the bylaws' default if typed is
 // 0. It refuses a period that the tellers would not honour.
 func openDays(people *member.State, typed int, d proposal.OpenBody) (int64, error) {
@@ -228,64 +241,6 @@ func openDays(people *member.State, typed int, d proposal.OpenBody) (int64, erro
 		return 0, reason.New("proposal/days", least, proposal.MaxDays, typed)
 	}
 	return int64(typed), nil
-}
-
-// CheckEffectsApply refuses effects that would fail in the current state, to spare
-// members a pointless vote.
-func CheckEffectsApply(a *command.Author, effects []proposal.Effect) error {
-	for _, e := range effects {
-		if e.Kind != proposal.EffectMembers {
-			continue
-		}
-		if err := CheckNoneAwaitsLink(a, e.Members...); err != nil {
-			return err
-		}
-	}
-	for i, why := range a.Coop.TryEffects(effects) {
-		if why == nil {
-			continue
-		}
-		switch e := effects[i]; {
-		case e.Kind == proposal.EffectMembers && !slices.ContainsFunc(e.Members, a.State.People.MustAgree):
-			return reason.New("effect/not-associates", why)
-		case removes(e) && a.State.People.IsTeller(e.Member):
-			return reason.New("effect/of-a-teller", why, tellers.ChangeTellers(a.View, e.Member))
-		case e.Kind == proposal.EffectRecover && a.State.People.IsTeller(e.Member):
-			request, err := member.ParseJoinRequest(e.Body)
-			if err != nil {
-				return err
-			}
-			return reason.New("effect/of-a-teller", why, tellers.NewKeys(a.View, request))
-		}
-		return why
-	}
-	return nil
-}
-
-func removes(e proposal.Effect) bool {
-	return e.Kind == proposal.EffectExpel || e.Kind == proposal.EffectEndMembership
-}
-
-// Vote is short for a [CastBallot] with one choice, and is encoded as that command.
-type Vote struct {
-	Proposal string
-	Option   string // yes, no or abstain, or the one choice in another type of poll
-	Reason   string
-	Revision int
-}
-
-// Ballot returns the command for which w is short.
-func (cmd Vote) Ballot() CastBallot {
-	return CastBallot{Proposal: cmd.Proposal, Choices: []string{cmd.Option}, Reason: cmd.Reason, Revision: cmd.Revision}
-}
-
-func (cmd Vote) MarshalJSON() ([]byte, error) { return json.Marshal(cmd.Ballot()) }
-
-// SentAs tells a client of the API to which endpoint it posts cmd.
-func (cmd Vote) SentAs() command.Command { return cmd.Ballot() }
-
-func (cmd Vote) Records(a *command.Author) ([]command.Unsigned, error) {
-	return cmd.Ballot().Records(a)
 }
 
 // CloseProposal records that a proposal's deadline has passed. Only a teller can give
@@ -357,58 +312,43 @@ func (cmd WithdrawPoll) Records(a *command.Author) ([]command.Unsigned, error) {
 	return plain, nil
 }
 
-// checkRulesKnown refuses an upgrade to rules that this program lacks. If no
-// program had them, nobody could write to the co-op again.
-func checkRulesKnown(effects ...proposal.Effect) error {
-	for _, e := range effects {
-		if e.Kind == proposal.EffectRules && e.Amount > member.Rules {
-			return reason.New("rules/lacking", e.Amount, member.Rules)
-		}
-	}
-	return nil
+// RepeatProposal opens a new vote on a decision that was confirmed and then lost in a reversal. It has the same text,
+// options and effects, the usual voting period, and belongs to no meeting.
+type RepeatProposal struct {
+	ID string `json:"id"` // the id of the lost proposal
 }
 
-// CheckNoneAwaitsLink refuses a second membership for guests who have joined under the name of a member without a
-// device. As members, they could no longer be linked to that account.
-func CheckNoneAwaitsLink(a *command.Author, guests ...record.ID) error {
-	for _, id := range guests {
-		guest, _ := a.State.People.Members.Get(id)
-		if owner, ok := a.State.People.Claims(guest); ok {
-			return reason.New("deviceless/awaits-link", owner)
-		}
+func (cmd RepeatProposal) Records(a *command.Author) ([]command.Unsigned, error) {
+	p, err := findLostDecision(a, cmd.ID)
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	t := proposal.Terms{OpenBody: p.Body, Type: p.Type, Choices: p.Choices, Seats: p.Seats, Top: p.Top, Role: p.Role,
+		Secret: p.Secret}
+	if fill, elects := proposal.FillOf(t.Effects); elects {
+		err = completeElection(a, &t, fill.Role)
+	}
+	if err := cmp.Or(err, CheckEffectsApply(a, t.Effects), SetDeadline(a, &t, 0)); err != nil {
+		return nil, err
+	}
+	return OpenWithText(a, t, "")
 }
 
-// checkAgreementText refuses a proposal that would adopt an agreement without a text.
-func checkAgreementText(cmd OpenProposal, effects []proposal.Effect) error {
-	adopts := func(e proposal.Effect) bool { return e.Kind == proposal.EffectAgreement }
-	if cmd.Draft == "" && text.Line(cmd.Text) == "" && slices.ContainsFunc(effects, adopts) {
-		return reason.New("agreement/no-text")
+func findLostDecision(a *command.Author, typed string) (none view.RevertedDecision, err error) {
+	var found []view.RevertedDecision
+	for _, r := range tellers.CurrentReversals(a.View) {
+		for _, p := range r.Decisions {
+			listed := slices.ContainsFunc(found, func(o view.RevertedDecision) bool { return o.ID == p.ID })
+			if !listed && parse.MatchesID(p.ID, typed) && tellers.DecisionFate(a.View, r, p) == tellers.FateLost {
+				found = append(found, p)
+			}
+		}
 	}
-	return nil
-}
-
-// ProposeEach opens a proposal for each list of effects, and numbers them if there are several.
-func ProposeEach(a *command.Author, title string, effects [][]proposal.Effect) (all []command.Unsigned, err error) {
-	for i := range effects {
-		t, err := OpenProposal{Title: title}.Resolve(a)
-		if err != nil {
-			return nil, err
-		}
-		t.Effects = effects[i]
-		t.Rule = proposal.RuleFor(t.Effects)
-		if len(effects) > 1 {
-			t.Title += fmt.Sprintf(" (%d/%d)", i+1, len(effects))
-		}
-		if err := cmp.Or(CheckEffectsApply(a, t.Effects), SetDeadline(a, &t, 0)); err != nil {
-			return nil, err
-		}
-		opening, err := OpenWithText(a, t, "")
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, opening...)
+	switch len(found) {
+	case 0:
+		return none, reason.New("reversal/no-decision", typed)
+	case 1:
+		return found[0], nil
 	}
-	return all, nil
+	return none, reason.New("id/several", typed, len(found))
 }

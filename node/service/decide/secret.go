@@ -31,13 +31,6 @@ var SecretBallotSubject = view.Subject{
 	Notify:         notifyOfSecretBallot,
 }
 
-// AwaitsVote reports whether p lacks the user's vote and is ready to take it.
-func AwaitsVote(v *view.View, p proposal.Proposal) bool {
-	s := v.State.Proposals
-	return s.Asked(p, v.Me.ID) && !VotingStopped(v, p) && CheckBallotOffered(v, p) == nil &&
-		(!s.PollOf(p.ID).Encrypted() || v.Coop.CheckSecretVoting(p.ID) == nil)
-}
-
 // CheckSecretBallot returns why the user cannot cast a ballot for voter in the secret poll p now, or nil.
 func CheckSecretBallot(v *view.View, p proposal.Proposal, voter record.ID) error {
 	if VotingStopped(v, p) && !v.State.Proposals.PollOf(p.ID).Procedure.InRoom {

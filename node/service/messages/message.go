@@ -5,21 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/sealed"
-	"coop/node/seal"
 	"coop/node/view"
 )
-
-// TaskMessage says that one person has sent messages which the user has not read.
-const TaskMessage view.TaskKind = "message"
-
-// maxMessageTasks bounds the senders who are listed as tasks. The others are only counted.
-const maxMessageTasks = 20
 
 // Message is the unencrypted header of a private message that names the user as a reader. [view.View.Unseal] has its
 // text.
@@ -149,6 +140,11 @@ func Messages(v *view.View, with record.ID) []*Message {
 	return InboxOf(v).with[with]
 }
 
+// HasConversation reports whether the user's messages with a person are more than the notes on slips.
+func HasConversation(v *view.View, with record.ID) bool {
+	return slices.ContainsFunc(Messages(v, with), func(m *Message) bool { return !m.onSlip })
+}
+
 // TradeMessages returns what the parties of a payment or a deal, and their helpers, have written about it for the user
 // to read, oldest first. A payment also has the messages about the request that it settles, and a slip has those
 // of whoever entered it.
@@ -166,75 +162,6 @@ func TradeMessages(v *view.View, trade record.ID) []*Message {
 		t, _ := v.State.Sealed.Get(m.ID)
 		return !v.State.IsHelpersNote(t) && !actsForAny(v, m.From, v.State.TradeParties(trade))
 	})
-}
-
-func actsForAny(v *view.View, person record.ID, accounts []record.ID) bool {
-	return slices.ContainsFunc(accounts, func(account record.ID) bool {
-		return account == person || v.State.People.ActsFor(person, account)
-	})
-}
-
-// MessageReaders returns who would read a message to a person, apart from the user. If it is about a trade of theirs
-// with an account that the user uses, parties are the trade's accounts, and their helpers read it too.
-func MessageReaders(v *view.View, to record.ID, parties []record.ID) ([]record.ID, error) {
-	people, me := v.State.People, v.Own().Me.ID
-	cannotRead := func(id record.ID) bool { m, _ := people.Members.Get(id); return !seal.CanRead(m) }
-	readers := []record.ID{to}
-	switch m, isPerson := people.Members.Get(to); {
-	case !isPerson && !people.Awaited.Has(to):
-		return nil, reason.New("message/coop-account")
-	case to == v.Me.ID:
-		return nil, reason.New("message/to-self")
-	case isPerson && m.WithoutDevice() && !m.Gone():
-		if readers = v.State.HelpersOf(to); len(readers) == 0 {
-			return nil, reason.New("message/no-helper", to)
-		}
-	case cannotRead(to):
-		return nil, reason.New("message/unreachable", to)
-	}
-	if slices.Contains(parties, to) && actsForAny(v, me, parties) {
-		for _, party := range parties {
-			readers = append(append(readers, party), v.State.HelpersOf(party)...)
-		}
-	} else if account := repliesFor(v, to); account != (record.ID{}) {
-		readers = append(readers, v.State.HelpersOf(account)...)
-	}
-	readers = slices.DeleteFunc(readers, func(id record.ID) bool { return id == me || cannotRead(id) })
-	return record.SortIDs(readers), nil
-}
-
-// MessageRoles returns the roles through which such a message follows the members without a device whom it is for.
-func MessageRoles(v *view.View, to record.ID, parties []record.ID) (roles []sealed.Role) {
-	if !slices.Contains(parties, to) || !actsForAny(v, v.Own().Me.ID, parties) {
-		parties = []record.ID{to}
-		if account := repliesFor(v, to); account != (record.ID{}) {
-			parties = append(parties, account)
-		}
-	}
-	for _, party := range parties {
-		if v.State.People.WithoutDevice(party) {
-			roles = append(roles, sealed.Role{Name: sealed.Paper, Of: party})
-		}
-	}
-	return roles
-}
-
-// FindMessageSubject returns the listing, deal or payment that has an ID prefix, or zero if typed is empty.
-func FindMessageSubject(s *coop.State, typed string) (record.ID, error) {
-	if typed == "" {
-		return record.ID{}, nil
-	}
-	l, _ := view.FindListing(s, typed)
-	x, _ := view.FindDeal(s, typed)
-	p, _ := view.FindPayment(s, typed)
-	switch found := record.SortIDs([]record.ID{{}, l.ID, x.ID, p.ID})[1:]; len(found) {
-	case 0:
-		return record.ID{}, reason.New("message/no-subject", typed)
-	case 1:
-		return found[0], nil
-	default:
-		return record.ID{}, reason.New("id/several", typed, len(found))
-	}
 }
 
 // ConversationThread returns the ID under which a person's messages are muted. See [view.View.Hears].
@@ -265,54 +192,4 @@ func Unread(v *view.View, with record.ID) (n int, mark view.ReadMark) {
 		}
 	}
 	return n, mark
-}
-
-// messageTasks has one task for each sender. Its sentence names nobody, because tasks become reminders.
-func messageTasks(v *view.View) (list view.TaskList) {
-	for _, with := range Correspondents(v) {
-		if n, mark := Unread(v, with); n > 0 && v.Hears(ConversationThread(with)) != view.Quiet {
-			list.AddUpTo(maxMessageTasks, view.Task{
-				What: reason.New("task/message"), People: []record.ID{with},
-				Dismiss: view.DismissKey(TaskMessage, mark.Last),
-			})
-		}
-	}
-	return list
-}
-
-// ReadMessageTasks returns the keys of the latest tasks that reading has ended, for [service.Ignored].
-func ReadMessageTasks(v *view.View) (keys []record.ID) {
-	for _, mark := range v.ReadMarks[max(0, len(v.ReadMarks)-maxMessageTasks):] {
-		keys = append(keys, view.DismissKey(TaskMessage, mark.Last))
-	}
-	return keys
-}
-
-// MessageSubject is the [view.Subject] of messages and private details.
-var MessageSubject = view.Subject{
-	Tasks: []view.TaskSource{
-		{Kind: TaskMessage, Find: messageTasks, BeforeUpgrade: true},
-	},
-	DescribeRecord: describeMessageRecord,
-	Notify:         notifyOfMessage,
-}
-
-func describeMessageRecord(_ *view.View, r *record.Record) *reason.Reason {
-	if r.Kind != coop.KindDetails {
-		return nil
-	}
-	if b, ok := view.DecodeFields[coop.DetailsBody](r); ok {
-		return reason.New("details/says", b.Person)
-	}
-	return nil
-}
-
-func notifyOfMessage(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
-	if kind != coop.KindDetails || n.By == r.Me.ID || r.Own() != r.View {
-		return
-	}
-	b, _ := view.DecodeFields[coop.DetailsBody](r.Load(ref))
-	if _, rejected := r.State.Problem(n.ID); !rejected && b.Person == r.Me.ID {
-		r.Notify(n, view.WhyYours, b.Person, reason.New("details/news", n.By))
-	}
 }

@@ -30,6 +30,24 @@ func (cmd SendMessage) Records(a *command.Author) ([]command.Unsigned, error) {
 	return sealMessage(a, to, about, a.State.TradeParties(about), cmd.Text)
 }
 
+// FindMessageSubject returns the listing, deal or payment that has an ID prefix, or zero if typed is empty.
+func FindMessageSubject(s *coop.State, typed string) (record.ID, error) {
+	if typed == "" {
+		return record.ID{}, nil
+	}
+	l, _ := view.FindListing(s, typed)
+	x, _ := view.FindDeal(s, typed)
+	p, _ := view.FindPayment(s, typed)
+	switch found := record.SortIDs([]record.ID{{}, l.ID, x.ID, p.ID})[1:]; len(found) {
+	case 0:
+		return record.ID{}, reason.New("message/no-subject", typed)
+	case 1:
+		return found[0], nil
+	default:
+		return record.ID{}, reason.New("id/several", typed, len(found))
+	}
+}
+
 func sealMessage(
 	a *command.Author, to, about record.ID, parties []record.ID, typed string,
 ) ([]command.Unsigned, error) {

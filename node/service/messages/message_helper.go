@@ -69,8 +69,3 @@ func pastHelpers(v *view.View, refs []history.Ref) map[[3]record.ID]bool {
 	}
 	return helped
 }
-
-// HasConversation reports whether the user's messages with a person are more than the notes on slips.
-func HasConversation(v *view.View, with record.ID) bool {
-	return slices.ContainsFunc(Messages(v, with), func(m *Message) bool { return !m.onSlip })
-}

@@ -1,8 +1,11 @@
 package peers
 
 import (
+	"time"
+
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/node/view"
 )
 
@@ -10,6 +13,52 @@ import (
 func NameOfDevice(v *view.View, key record.Key) string {
 	device, _ := v.State.People.Devices.Get(key)
 	return device.Name
+}
+
+// heardWithin is the period in which [HeardOf] counts a person as active.
+const heardWithin = 24 * time.Hour
+
+// Heard returns when a member was last heard from: now if one of their devices is connected, and otherwise the latest
+// disconnection or record timestamp. It returns zero if they never were.
+func Heard(v *view.View, m member.Member) time.Time { return HeardFrom(v, m.Devices...) }
+
+// HeardFrom is like [Heard] for the given devices.
+func HeardFrom(v *view.View, devices ...record.Key) (last time.Time) {
+	for _, key := range devices {
+		if key == v.Device || Connected(v, key) || v.IsCarried(key) {
+			return v.Now
+		}
+		for _, at := range []time.Time{v.Parted[key], v.Wrote(key)} {
+			if at.After(last) {
+				last = at
+			}
+		}
+	}
+	return last
+}
+
+// HeardOf says how many other people were heard from in the last day. It returns nil if there are no others.
+func HeardOf(v *view.View) *reason.Reason {
+	if v.Sample {
+		return nil
+	}
+	heard, others := 0, 0
+	for _, m := range v.State.People.Members.All() {
+		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() || m.ID == v.Me.ID {
+			continue
+		}
+		others++
+		if v.Now.Sub(Heard(v, m)).Abs() <= heardWithin {
+			heard++
+		}
+	}
+	switch {
+	case others == 0:
+		return nil
+	case heard == others:
+		return reason.New("people/heard-all")
+	}
+	return reason.New("people/heard", heard, others)
 }
 
 // LastSeen says when a device was last heard from.

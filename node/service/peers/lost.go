@@ -16,8 +16,6 @@ import (
 	"coop/node/view"
 )
 
-func SavesBasket(kind string) bool { return kind == order.KindLines || kind == order.KindBasket }
-
 const (
 	CodeRemovedDevice = "device/revoked"
 	CodeOrderClosed   = "order/is-closed"
@@ -39,6 +37,20 @@ type LostAct struct {
 	Ref       history.Ref
 	By, Owner record.ID // who signed it, and for whom
 	Why       reason.Reason
+}
+
+// Payment returns the payment that l would have made from its owner's account, if any.
+func (l LostAct) Payment() (p view.RevertedPayment, ok bool) {
+	switch l.Kind {
+	case ledger.KindTransfer:
+		var b ledger.TransferBody
+		ok = record.Unmarshal(l.Body, &b) == nil && b.Request == record.ID{} // a request is open again
+		p = view.RevertedPayment{From: l.Owner, To: b.To, Unit: b.Unit, Amount: b.Amount}
+	case ledger.KindDated:
+		b, _ := view.DecodeFields[ledger.DatedBody](l.Record)
+		p, ok = view.RevertedPayment{From: l.Owner, To: b.To, Unit: b.Unit, Amount: b.Amount}, b.From == l.Owner
+	}
+	return p, ok && p.Amount > 0 && p.Amount <= ledger.MaxAmount
 }
 
 // LostActs returns each device's latest lost acts, in their order of arrival. The caller must not modify the result.
@@ -69,26 +81,30 @@ func LostActs(v *view.View) []LostAct {
 	})
 }
 
+func SavesBasket(kind string) bool { return kind == order.KindLines || kind == order.KindBasket }
+
+func CastsVote(kind string) bool {
+	return kind == proposal.KindCast || kind == proposal.KindBallot || kind == proposal.KindSecretBallot
+}
+
+// IsChoice reports whether a kind of record saves a basket or casts a vote.
+func IsChoice(kind string) bool { return SavesBasket(kind) || CastsVote(kind) }
+
+// MissedSettlement reports whether a buyer's correction arrived after its order was settled.
+func MissedSettlement(p coop.Problem) bool {
+	return p.Reason.Code == CodeOrderSettled &&
+		(p.Kind == order.KindDeliver || p.Kind == order.KindHandOut || p.Kind == order.KindEnter)
+}
+
+// ReversalTasksFor is how long a reversal stays among the user's tasks unless they dismiss it.
+const ReversalTasksFor = 90 * view.Day
+
 // RecentlyLost returns the lost acts that are still worth a task.
 func RecentlyLost(v *view.View) []LostAct {
 	return slices.DeleteFunc(slices.Clone(LostActs(v)), func(l LostAct) bool {
 		harmless := l.Why.Code == CodeOrderClosed && !SavesBasket(l.Kind)
 		return harmless || v.Now.Sub(time.UnixMilli(l.Time)) > ReversalTasksFor
 	})
-}
-
-// Payment returns the payment that l would have made from its owner's account, if any.
-func (l LostAct) Payment() (p view.RevertedPayment, ok bool) {
-	switch l.Kind {
-	case ledger.KindTransfer:
-		var b ledger.TransferBody
-		ok = record.Unmarshal(l.Body, &b) == nil && b.Request == record.ID{} // a request is open again
-		p = view.RevertedPayment{From: l.Owner, To: b.To, Unit: b.Unit, Amount: b.Amount}
-	case ledger.KindDated:
-		b, _ := view.DecodeFields[ledger.DatedBody](l.Record)
-		p, ok = view.RevertedPayment{From: l.Owner, To: b.To, Unit: b.Unit, Amount: b.Amount}, b.From == l.Owner
-	}
-	return p, ok && p.Amount > 0 && p.Amount <= ledger.MaxAmount
 }
 
 // ActsSince returns the accepted records that a person has signed after seeing l.
@@ -124,19 +140,3 @@ func IsRedone(v *view.View, l LostAct) bool {
 
 // This file has the tasks of kind [computer.TaskRedo] about baskets and votes. Members make those away from the others,
 // often on a phone, and have stopped looking by the time that they are refused or replaced.
-
-func CastsVote(kind string) bool {
-	return kind == proposal.KindCast || kind == proposal.KindBallot || kind == proposal.KindSecretBallot
-}
-
-// IsChoice reports whether a kind of record saves a basket or casts a vote.
-func IsChoice(kind string) bool { return SavesBasket(kind) || CastsVote(kind) }
-
-// MissedSettlement reports whether a buyer's correction arrived after its order was settled.
-func MissedSettlement(p coop.Problem) bool {
-	return p.Reason.Code == CodeOrderSettled &&
-		(p.Kind == order.KindDeliver || p.Kind == order.KindHandOut || p.Kind == order.KindEnter)
-}
-
-// ReversalTasksFor is how long a reversal stays among the user's tasks unless they dismiss it.
-const ReversalTasksFor = 90 * view.Day

@@ -2,10 +2,7 @@ package people
 
 import (
 	"slices"
-	"time"
 
-	"coop/crdt/coop"
-	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
@@ -13,113 +10,6 @@ import (
 	"coop/node/service/tellers"
 	"coop/node/view"
 )
-
-// Wants describes a join or recovery request and how to answer it.
-func Wants(v *view.View, c view.PendingJoin) *reason.Reason {
-	if !c.Recovers() {
-		if doubts := view.Doubts(v.State, c.Request); doubts != nil {
-			return reason.New("newcomer/joins-doubted", c.Request.Name, c.Request.Device, doubts)
-		}
-		return reason.New("newcomer/joins", c.Request.Name, c.Request.Device)
-	}
-	return reason.New("newcomer/recovers", c.Request.Recovers, tellers.NewKeys(v, c.Request))
-}
-
-func describePeople(_ *view.View, r *record.Record) *reason.Reason {
-	switch r.Kind {
-	case coop.KindAck:
-		return reason.New("record/ack")
-	case member.KindLeave:
-		return reason.New("record/leaves")
-	case member.KindFound:
-		if f, err := member.ParseFounding(r.Body); err == nil {
-			return describeFounding(f)
-		}
-	case member.KindRename:
-		if name, err := member.ParseRename(r); err == nil {
-			return reason.New("record/renames", name)
-		}
-	case member.KindSpare:
-		return reason.New("record/names-spare")
-	case member.KindRotate:
-		if request, err := member.ParseJoinRequest(r.Body); err == nil {
-			return reason.New("record/rotates", request.Recovers)
-		}
-	case member.KindIntroduce:
-		if request, err := member.ParseJoinRequest(r.Body); err == nil {
-			return reason.New("record/introduces", request.Name)
-		}
-	case member.KindAdmit:
-		if a, err := member.ParseAdmission(r); err == nil {
-			return reason.New("record/admits", a.Request.Name, a.Request.Member())
-		}
-	case member.KindInvite:
-		if i, err := member.ParseInvitation(r); err == nil {
-			return describeInvite(i)
-		}
-	case member.KindUninvite:
-		if key, err := member.ParseRevoked(r); err == nil {
-			return reason.New("record/takes-invite-back", key)
-		}
-	}
-	return nil
-}
-
-func describeFounding(f member.Founding) *reason.Reason {
-	var founders []string
-	for _, p := range f.Founders {
-		founders = append(founders, p.Name)
-	}
-	return reason.New("record/founds", f.Name, founders)
-}
-
-func describeInvite(i member.Invitation) *reason.Reason {
-	says := reason.New("record/invites", i.Key, i.Uses)
-	if i.Expires != 0 {
-		says = reason.New("record/invites-until", i.Key, i.Uses, time.UnixMilli(i.Expires))
-	}
-	if i.Asks {
-		return reason.New("record/invites-asking", says)
-	}
-	return says
-}
-
-func notifyOfMembership(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
-	switch kind {
-	case member.KindAdmit:
-		readAdmission(r, n, ref)
-	case member.KindLeave:
-		if author, _ := r.State.People.Members.Get(n.By); author.Status == member.StatusLeft {
-			r.Notify(n, view.WhyAll, n.By, reason.New("news/left", n.By))
-		}
-	}
-}
-
-// notifyOfKeyChange reports a new spare phrase or a key rotation. It also notifies the owner of the signing device,
-// because a thief may have used it.
-func notifyOfKeyChange(r *view.Notifier, n view.Notification, kind string, ref history.Ref) {
-	if kind != member.KindSpare && kind != member.KindRotate {
-		return
-	}
-	if _, void := r.State.Problem(n.ID); void {
-		return
-	}
-	if request, err := member.ParseJoinRequest(r.Load(ref).Body); err == nil {
-		r.Notify(n, view.WhyAll, request.Recovers, reason.New("news/rotated", request.Recovers))
-	} else if n.By == r.Me.ID {
-		r.Notify(n, view.WhyYours, r.Me.ID, reason.New("news/spare"))
-	}
-}
-
-func readAdmission(r *view.Notifier, n view.Notification, ref history.Ref) {
-	a, err := member.ParseAdmission(r.Load(ref))
-	if err != nil {
-		return
-	}
-	if m, ok := r.State.People.Person(a.Request.Member()); ok && m.Admitted == n.ID {
-		r.Notify(n, view.WhyAll, m.ID, reason.New("news/came", m.ID, n.By))
-	}
-}
 
 const TaskAdmit view.TaskKind = "admit" // answer a join or recovery request
 
@@ -137,6 +27,17 @@ var AdmissionSubject = view.Subject{
 // GuestSubject is the [view.Subject] of guests who could become members.
 var GuestSubject = view.Subject{
 	Tasks: []view.TaskSource{{Kind: TaskProposeMembers, Find: proposeMembersTasks}},
+}
+
+// Wants describes a join or recovery request and how to answer it.
+func Wants(v *view.View, c view.PendingJoin) *reason.Reason {
+	if !c.Recovers() {
+		if doubts := view.Doubts(v.State, c.Request); doubts != nil {
+			return reason.New("newcomer/joins-doubted", c.Request.Name, c.Request.Device, doubts)
+		}
+		return reason.New("newcomer/joins", c.Request.Name, c.Request.Device)
+	}
+	return reason.New("newcomer/recovers", c.Request.Recovers, tellers.NewKeys(v, c.Request))
 }
 
 // AwaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
@@ -229,5 +130,20 @@ func StatusUnderVote(v *view.View, guest record.ID) bool {
 			return e.Member == guest || slices.Contains(e.Members, guest)
 		}
 		return false
+	})
+}
+
+// NeedsNoMembership reports whether a guest is in a member's household, or has come to take over their own account.
+func NeedsNoMembership(v *view.View, guest member.Member) bool {
+	_, partner := view.HouseholdOf(v.State.People, guest)
+	_, claims := v.State.People.Claims(guest)
+	return partner || claims || awaitsHosting(v, guest)
+}
+
+// awaitsHosting reports whether a guest is a computer that was set up as an always-on node.
+func awaitsHosting(v *view.View, guest member.Member) bool {
+	return slices.ContainsFunc(guest.Devices, func(key record.Key) bool {
+		device, _ := v.State.People.Devices.Get(key)
+		return device.Name == view.HostDeviceName
 	})
 }

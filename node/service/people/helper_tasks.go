@@ -199,18 +199,3 @@ func confirmChangeTasks(v *view.View) (list view.TaskList) {
 	}
 	return list
 }
-
-// NeedsNoMembership reports whether a guest is in a member's household, or has come to take over their own account.
-func NeedsNoMembership(v *view.View, guest member.Member) bool {
-	_, partner := view.HouseholdOf(v.State.People, guest)
-	_, claims := v.State.People.Claims(guest)
-	return partner || claims || awaitsHosting(v, guest)
-}
-
-// awaitsHosting reports whether a guest is a computer that was set up as an always-on node.
-func awaitsHosting(v *view.View, guest member.Member) bool {
-	return slices.ContainsFunc(guest.Devices, func(key record.Key) bool {
-		device, _ := v.State.People.Devices.Get(key)
-		return device.Name == view.HostDeviceName
-	})
-}

@@ -2,7 +2,6 @@ package tellers
 
 import (
 	"slices"
-	"strings"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -139,59 +138,4 @@ func recommendedTellers(advice *reason.Reason) (keys []record.Key) {
 		}
 	}
 	return keys
-}
-
-// Seats resolves tellers, each given as NAME or NAME/COMPUTER, to device keys. It refuses a NAME that would
-// stand for a computer that its owner has stopped using.
-func Seats(a *command.Author, names []string) (keys []record.Key, err error) {
-	return resolveSeats(a, names, func(m member.Member) (record.Key, error) { return findSeat(a, m) })
-}
-
-// resolveSeats is like [Seats], and calls byName for a NAME without a computer.
-func resolveSeats(
-	a *command.Author, names []string, byName func(member.Member) (record.Key, error),
-) ([]record.Key, error) {
-	var keys []record.Key
-	for _, typed := range names {
-		name, computer, _ := strings.Cut(typed, "/")
-		m, err := view.FindMember(a.State, name)
-		if err != nil {
-			return nil, err
-		}
-		var device member.Device
-		if computer == "" {
-			device.Key, err = byName(m)
-		} else {
-			device, err = view.FindSeat(a.State.People, m, computer)
-		}
-		if err != nil {
-			return nil, err
-		}
-		keys = append(keys, device.Key)
-	}
-	return keys, nil
-}
-
-// findSeat returns the default of [tellerDevice], but never newly chooses a phone.
-func findSeat(a *command.Author, m member.Member) (record.Key, error) {
-	key, ok := tellerDevice(a.State.People, m)
-	if !ok {
-		return key, reason.New("device/none-stands", m.ID)
-	}
-	if a.Coop.IsPhone(key) && !slices.Contains(a.State.People.Tellers, key) {
-		computers := Computers(a.View, m)
-		if len(computers) == 0 {
-			return key, reason.New("teller/only-phone", m.ID)
-		}
-		key = computers[0]
-	}
-	if abandoned(a.View, key) {
-		return key, askWhichComputer(a, m, key)
-	}
-	return key, nil
-}
-
-// askWhichComputer returns the error for a NAME whose usual device may be lost.
-func askWhichComputer(a *command.Author, m member.Member, usual record.Key) error {
-	return reason.New("seat/which", m.ID, usual, peers.LastSeen(a.View, usual), view.TypedSeat(a.State, usual))
 }

@@ -113,6 +113,18 @@ func holdsIn(p view.RevertedDecision, s *coop.Acts) bool {
 	return ok && slices.Equal(outcomeOf(s, now), p.Outcome)
 }
 
+// revertedInvoices returns the invoices whose numbers are no longer committed.
+func revertedInvoices(v *view.View, lost *coop.Reversal) (all []view.RevertedInvoice) {
+	for inv := range lost.Before.Invoices.From(record.ID{}) {
+		now, _ := v.State.Committed.Invoices.Invoices.Get(inv.ID)
+		if inv.Number != "" && now.Number != inv.Number && lost.Before.Invoices.Bills.Has(inv.ID) &&
+			len(all) < maxReverted {
+			all = append(all, view.RevertedInvoice{ID: inv.ID, Client: inv.Supplier, Number: inv.Number})
+		}
+	}
+	return all
+}
+
 // CurrentReversals returns the reversals that this node has seen, latest first, except those whose log has come back.
 func CurrentReversals(v *view.View) (all []view.Reversal) {
 	for _, r := range slices.Backward(v.Reversals) {
@@ -121,6 +133,12 @@ func CurrentReversals(v *view.View) (all []view.Reversal) {
 		}
 	}
 	return all
+}
+
+func RecentReversals(v *view.View) []view.Reversal {
+	return slices.DeleteFunc(CurrentReversals(v), func(r view.Reversal) bool {
+		return v.Now.Sub(time.UnixMilli(r.Time)) > peers.ReversalTasksFor
+	})
 }
 
 // IsReordered reports whether the tellers have confirmed the new order of an item of r. Until then nobody should
@@ -201,12 +219,6 @@ func UndoneTellers(v *view.View) []record.Key {
 	return recent[0].Undone
 }
 
-func RecentReversals(v *view.View) []view.Reversal {
-	return slices.DeleteFunc(CurrentReversals(v), func(r view.Reversal) bool {
-		return v.Now.Sub(time.UnixMilli(r.Time)) > peers.ReversalTasksFor
-	})
-}
-
 // DescribeRevertedPayment says what has become of the payment, unless it was confirmed again.
 func DescribeRevertedPayment(p view.RevertedPayment, fate Fate) *reason.Reason {
 	return reason.New("reversal/payment", p.From, p.To, reason.Amount{N: p.Amount, Unit: p.Unit}, fate.describe())
@@ -227,16 +239,4 @@ func (f Fate) describe() *reason.Reason {
 		return reason.New("reversal/repeated")
 	}
 	return reason.New("reversal/lost")
-}
-
-// revertedInvoices returns the invoices whose numbers are no longer committed.
-func revertedInvoices(v *view.View, lost *coop.Reversal) (all []view.RevertedInvoice) {
-	for inv := range lost.Before.Invoices.From(record.ID{}) {
-		now, _ := v.State.Committed.Invoices.Invoices.Get(inv.ID)
-		if inv.Number != "" && now.Number != inv.Number && lost.Before.Invoices.Bills.Has(inv.ID) &&
-			len(all) < maxReverted {
-			all = append(all, view.RevertedInvoice{ID: inv.ID, Client: inv.Supplier, Number: inv.Number})
-		}
-	}
-	return all
 }

@@ -109,6 +109,26 @@ func Unseats(v *view.View, p proposal.Proposal) (who []record.ID) {
 	return who
 }
 
+// UnsyncedAfter is how long a teller may go without syncing before it warns that it may have been replaced.
+const UnsyncedAfter = 7 * 24 * time.Hour
+
+// Unsynced returns a warning if this device is a teller that the members may have replaced without its knowledge, or
+// nil. What it confirms would then be reverted, or could undo the replacement.
+func Unsynced(v *view.View) *reason.Reason {
+	if v.State == nil || v.Sample || v.Synced.IsZero() || v.Now.Sub(v.Synced) < UnsyncedAfter {
+		return nil
+	}
+	people := v.State.Committed.People
+	signers := len(people.Voters())
+	if slices.Contains(people.Voters(), v.Me.ID) && len(v.Me.Devices) == 1 {
+		signers--
+	}
+	if !slices.Contains(people.Tellers, v.Device) || signers < member.ForcedChangeNeeds(len(people.Voters())) {
+		return nil
+	}
+	return reason.New("teller/unsynced", int(v.Now.Sub(v.Synced)/view.Day))
+}
+
 // ForcedChanges returns the forced changes of tellers that took effect, each following the one that it replaced.
 func ForcedChanges(s *coop.State) []coop.ForcedChange {
 	var counts []coop.ForcedChange
