@@ -33,7 +33,7 @@ type Author struct {
 	Held    func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
 }
 
-// Permitted returns the statements of w if the rules allow each in turn, so that a
+// Permitted returns the records of cmd if the rules allow each in turn, so that a
 // record that would be rejected is never signed. It binds each consent to what the user sees.
 func (a *Author) Permitted(cmd Command) ([]Unsigned, error) {
 	records, err := a.recordsOf(cmd)

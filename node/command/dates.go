@@ -42,6 +42,7 @@ func (a *Author) ReadLastDay(typed string, invalid *reason.Reason) (int64, error
 // firstPaymentDay is 1 January 2000. An earlier date is a typo, which would open a financial year for good.
 const firstPaymentDay = 10_957
 
+// ReadPaymentDay is [Author.ReadPastDay] for a payment. It also refuses a day before the year 2000.
 func (a *Author) ReadPaymentDay(typed string) (bank.Day, error) {
 	invalid := reason.New("slip/day", strings.TrimSpace(typed), a.Today().String())
 	day, err := a.ReadPastDay(typed, invalid)

@@ -31,13 +31,13 @@ func RecentBodies[B any](v *view.View, kind string) iter.Seq[B] {
 func AcceptedActs(v *view.View, kinds ...string) iter.Seq[*record.Record] {
 	return func(yield func(*record.Record) bool) {
 		var refs []history.Ref
-		log := v.Coop.History()
+		h := v.Coop.History()
 		for _, kind := range kinds {
-			refs = append(refs, log.OfKind(kind)...)
+			refs = append(refs, h.OfKind(kind)...)
 		}
 		slices.Sort(refs)
 		for _, ref := range refs {
-			if _, rejected := v.State.Problem(log.ID(ref)); !rejected && !yield(v.Load(ref)) {
+			if _, rejected := v.State.Problem(h.ID(ref)); !rejected && !yield(v.Load(ref)) {
 				return
 			}
 		}

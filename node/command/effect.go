@@ -62,7 +62,7 @@ type EffectKind struct {
 	Kind   string
 	Group  *reason.Reason // its section in a menu, or nil if menus leave it out
 	Title  *reason.Reason // its name; the hint, if any, describes it
-	Syntax []string       // the forms that [decide.OpenProposal.Effects] accepts, such as "expel:NAME"
+	Syntax []string       // the forms that [Author.ParseEffect] accepts, such as "expel:NAME"
 }
 
 // Kinds lists every kind of effect. The kinds of one group are adjacent.

@@ -9,7 +9,7 @@ import (
 )
 
 // Field is one typed input of an effect. The text syntax and the form both
-// produce [Values], and read is the only code that interprets them.
+// produce [Values], and Read is the only code that interprets them.
 type Field struct {
 	FormField // how a form shows it; with an empty Input, forms leave it out
 
@@ -17,7 +17,7 @@ type Field struct {
 	Syntax  []string                  // its alternative placeholders in help, each with its leading separator
 	Scan    scanner                   // nil if the scanner of an earlier field supplies the value
 
-	// family, if it is not nil, returns further controls that depend on the co-op. Their names begin with the field's
+	// Family, if it is not nil, returns further controls that depend on the co-op. Their names begin with the field's
 	// name and a hyphen.
 	Family func(*view.View) []FormField
 

@@ -41,6 +41,7 @@ func PeopleField(statuses []member.Status) Field {
 	return f
 }
 
+// PersonChoices returns a choice for each person whom keep selects.
 func PersonChoices(v *view.View, keep func(member.Member) bool) (choices []Choice) {
 	labels := v.Labels()
 	for id, m := range v.State.People.Members.All() {
@@ -54,7 +55,7 @@ func PersonChoices(v *view.View, keep func(member.Member) bool) (choices []Choic
 // Removal is the value of [RemovalField] that removes a role.
 const Removal = "-"
 
-// RemovalField says whether the role in [decide.OfficeField] is assigned or removed.
+// RemovalField says whether the role in the preceding field is assigned or removed.
 func RemovalField() Field {
 	return Field{
 		FormField: FormField{Name: "taken", Input: InputOne, Optional: true, Label: reason.New("form/action")},

@@ -27,6 +27,7 @@ func (v Values) Get(name string) string {
 	return v[name][0]
 }
 
+// Set replaces the values of a field with one.
 func (v Values) Set(name, value string) { v[name] = []string{value} }
 
 // Input is the kind of control that a form shows for a field.

@@ -1,7 +1,7 @@
 package command
 
-// GatedRecords returns the statements of w. It is the gate for co-ops that must upgrade: they get only the commands
-// that [worksBeforeUpgrade] accepts, so all others can rely on the features of [coop/node/view.WorkingRules].
+// GatedRecords returns the records of cmd. It is the gate for co-ops that must upgrade: they get only the commands
+// that [worksBeforeUpgrade] accepts, so all others can rely on the features of [view.WorkingRules].
 func (a *Author) GatedRecords(cmd Command) ([]Unsigned, error) {
 	if err := a.CheckNewWork(); err != nil && !worksBeforeUpgrade(cmd) {
 		return nil, err
@@ -13,8 +13,10 @@ func (a *Author) GatedRecords(cmd Command) ([]Unsigned, error) {
 // It works under every version of the rules.
 type Upkeep func(*Author) ([]Unsigned, error)
 
+// Records calls u.
 func (u Upkeep) Records(a *Author) ([]Unsigned, error) { return u(a) }
 
+// WorksBeforeUpgrade returns true; see [Command].
 func (Upkeep) WorksBeforeUpgrade() bool { return true }
 
 // worksBeforeUpgrade reports whether cmd declares that it is no new business; see [Command].

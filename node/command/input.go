@@ -10,6 +10,7 @@ import (
 	"coop/node/view"
 )
 
+// SetIfGiven copies an optional field of a command to field, unless it was left out.
 func SetIfGiven[T any](field *T, given *T) {
 	if given != nil {
 		*field = *given

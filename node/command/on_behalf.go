@@ -7,7 +7,8 @@ import (
 	"coop/crdt/rules/ledger"
 )
 
-// OnBehalfOf returns the command that carries out w on the account of someone whom the user helps, given by name or ID.
+// OnBehalfOf returns the command that carries out cmd on the account of someone whom the user helps, given by name or
+// ID.
 func OnBehalfOf(owner string, cmd Command) Command { return onBehalf{owner, cmd} }
 
 type onBehalf struct {
@@ -41,11 +42,12 @@ func (a *Author) asSigned(s Unsigned) (Unsigned, error) {
 	return s.OnBehalfOf(a.Me.ID), nil
 }
 
+// OnBehalfOf returns s wrapped in the record with which a helper acts on the account of owner.
 func (s Unsigned) OnBehalfOf(owner record.ID) Unsigned {
 	return FieldRecord(coop.KindOnBehalf, coop.OnBehalfBody{Owner: owner, Kind: s.Kind, Body: s.Body})[0]
 }
 
-// AnswerTo returns the statement that answers p. An officer answers a helper's request in place of the account's owner.
+// AnswerTo returns the record that answers p. An officer answers a helper's request in place of the account's owner.
 func (a *Author) AnswerTo(p ledger.Payment, kind string, body any) []Unsigned {
 	all := SingleRecord(kind, body)
 	if kind != ledger.KindCancel && a.State.Countersigns(a.Me, p) {

@@ -13,23 +13,24 @@ type Unsigned struct {
 	Kind string
 	Body []byte
 
-	// Naming, if set, builds the final body from the id of the preceding statement, which is known
-	// only once that is signed. Until then Body stands in for it, with a zero id.
+	// Naming, if set, builds the final body from the ID of the preceding record, which is known
+	// only once that is signed. Until then Body stands in for it, with a zero ID.
 	Naming func(before record.ID) []byte
 
 	inOwnName bool // whether a helper signs it as themselves, also while acting for someone else
 }
 
+// SingleRecord returns one record of a kind, whose body is encoded with [record.Marshal].
 func SingleRecord(kind string, body any) []Unsigned {
 	return []Unsigned{{Kind: kind, Body: record.Marshal(body)}}
 }
 
-// FieldRecord is like SingleRecord for a body that is a field list.
+// FieldRecord is like [SingleRecord] for a body that is a field list.
 func FieldRecord(kind string, body any) []Unsigned {
 	return []Unsigned{{Kind: kind, Body: record.MarshalFields(body)}}
 }
 
-// NamingInField returns an act whose body gets the ID of the preceding statement in field.
+// NamingInField returns an act whose body gets the ID of the preceding record in field.
 func NamingInField(kind string, body any, field *record.ID) Unsigned {
 	return Unsigned{Kind: kind, Body: record.MarshalFields(body), Naming: func(doc record.ID) []byte {
 		*field = doc
@@ -37,11 +38,12 @@ func NamingInField(kind string, body any, field *record.ID) Unsigned {
 	}}
 }
 
+// CreateDocument returns the record that creates a document of a schema from ops.
 func CreateDocument(schema string, ops []document.Op) []Unsigned {
 	return []Unsigned{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
 }
 
-// EditDocument returns the statement that applies the result of ops to a document. It
+// EditDocument returns the record that applies the result of ops to a document. It
 // refuses an edit that changes nothing.
 func (a *Author) EditDocument(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Unsigned, error) {
 	v, ok := a.Coop.Library().Value(doc)
@@ -69,7 +71,7 @@ func (a *Author) EditRecord(doc record.ID, ops []document.Op) Unsigned {
 	return Unsigned{Kind: document.KindEdit, Body: e.Encode()}
 }
 
-// Seal returns the statement that creates a sealed text. A helper signs it in their own name.
+// Seal returns the record that creates a sealed text. A helper signs it in their own name.
 func (a *Author) Seal(to sealed.Address, text string) ([]Unsigned, error) {
 	body, err := seal.Text(a.Coop, a.Device, to, text)
 	if err != nil {

@@ -61,13 +61,13 @@ func ChecklistOf(v *view.View) Checklist {
 // foundingSteps returns the steps that turn one person's co-op into a group's. It counts only people who are
 // or should become members with a device.
 func foundingSteps(v *view.View) []Step {
-	folk, members := 0, 0
+	joined, members := 0, 0
 	for _, m := range v.State.People.Members.All() {
 		if m.WithoutDevice() || people.NeedsNoMembership(v, m) {
 			continue
 		}
 		if !m.Gone() && m.Status != member.StatusArchive {
-			folk++
+			joined++
 		}
 		if m.Full() {
 			members++
@@ -78,8 +78,8 @@ func foundingSteps(v *view.View) []Step {
 	}
 	enoughTellers := len(v.State.People.Tellers) >= tellers.TellersWanted
 	steps := []Step{
-		{Name: StepInvite, Done: folk > 1},
-		{Name: StepMembers, Done: members > 1, Blocked: folk <= 1},
+		{Name: StepInvite, Done: joined > 1},
+		{Name: StepMembers, Done: members > 1, Blocked: joined <= 1},
 		{Name: StepTellers, Done: enoughTellers, Blocked: !enoughTellers && members < tellers.TellersWanted},
 	}
 	if !enoughTellers && len(v.State.People.Voters()) >= tellers.TellersWanted && tellers.TooFewComputers(v) {

@@ -40,21 +40,21 @@ func jobSteps(v *view.View) (before, after []Step) {
 	if choice.Main == "" {
 		return nil, []Step{{Name: StepPost, Done: s.Listings.Len() > 0}}
 	}
-	switch job := choice.Job(); {
-	case job == menu.Orders:
+	switch mainJob := choice.Job(); {
+	case mainJob == menu.Orders:
 		before = append(bankSteps(v, choice), orderSteps(v)...)
-	case job == menu.Shop:
+	case mainJob == menu.Shop:
 		before = bankSteps(v, choice)
 		if s.People.MayBuy(v.Me) {
 			before = append(before, Step{Name: StepShelf, Done: s.Shop.Items.Len() > 0})
 		}
-	case job == menu.Offers:
+	case mainJob == menu.Offers:
 		done := hasExchanged(usualAccount(v))
 		return []Step{{Name: StepPost, Done: market.HasListing(v)}},
 			[]Step{{Name: StepExchange, Done: done, Blocked: !done && s.People.Members.Len() < 2}}
-	case job == menu.Shifts && v.Me.Holds(member.Sponsor):
+	case mainJob == menu.Shifts && v.Me.Holds(member.Sponsor):
 		before = []Step{{Name: StepShift, Done: s.Shifts.Shifts.Len() > 0}}
-	case job == menu.Hours && v.Me.Full():
+	case mainJob == menu.Hours && v.Me.Full():
 		after = []Step{
 			{Name: StepDecision, Done: view.MayHave(s.Proposals.Proposals.All(), isEverydayProposal)},
 			{Name: StepHours, Done: view.NotEmpty(s.Hours.Of(v.Me.ID))},
@@ -66,7 +66,7 @@ func jobSteps(v *view.View) (before, after []Step) {
 	return before, after
 }
 
-// usualAccount returns the view of the household's account for a partner, and d for everyone else.
+// usualAccount returns the view of the household's account for a partner, and v for everyone else.
 func usualAccount(v *view.View) *view.View {
 	if id, ok := view.HouseholdOf(v.State.People, v.Me); ok {
 		owner, _ := v.State.People.Members.Get(id)
@@ -104,13 +104,13 @@ func hasPaidIn(v *view.View, unit string) bool {
 }
 
 func orderSteps(v *view.View) []Step {
-	book := &v.State.Orders
-	opened := book.Orders.Len() > 0
+	ordering := &v.State.Orders
+	opened := ordering.Orders.Len() > 0
 	if !v.State.People.MayBuy(v.Me) {
 		return []Step{{Name: StepBasket, Done: orders.HasEverOrdered(usualAccount(v)), Blocked: !opened}}
 	}
-	stocked := opened || view.MayHave(book.Suppliers.All(), func(id record.ID, _ order.Supplier) bool {
-		return view.NotEmpty(book.Catalogue(id))
+	stocked := opened || view.MayHave(ordering.Suppliers.All(), func(id record.ID, _ order.Supplier) bool {
+		return view.NotEmpty(ordering.Catalogue(id))
 	})
 	return []Step{{Name: StepSupplier, Done: stocked}, {Name: StepOrder, Done: opened, Blocked: !stocked}}
 }

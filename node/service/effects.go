@@ -21,6 +21,7 @@ import (
 	"coop/node/view"
 )
 
+// Membership statuses that only the effects in this file target.
 var (
 	everybody = append(slices.Clone(command.TraderStatuses), member.StatusArchive)
 	expelled  = []member.Status{member.StatusExpelled}
@@ -29,11 +30,25 @@ var (
 // AllEffects has a row for each kind of effect in package proposal, except the one that only [MoveIn] proposes
 // and the one that [decide.OpenProposal.Board] adds.
 var AllEffects = byGroup(slices.Concat(
-	firstEffects, market.DealEffects, decide.PollEffects, people.JoiningEffects, decide.MeetingEffects,
-	banking.BankEffects, payments.FundEffects, books.BooksEffects,
-	years.YearEffects, decide.BoardEffects, people.ClassEffects, people.HearingEffects, decide.SecretEffects,
-	sales.SaleEffects, people.LinkEffects, payroll.WageEffects,
-	networks.NetworkEffects, people.DepartureEffects, nameEffects,
+	firstEffects,
+	market.DealEffects,
+	decide.PollEffects,
+	people.JoiningEffects,
+	decide.MeetingEffects,
+	banking.BankEffects,
+	payments.FundEffects,
+	books.BooksEffects,
+	years.YearEffects,
+	decide.BoardEffects,
+	people.ClassEffects,
+	people.HearingEffects,
+	decide.SecretEffects,
+	sales.SaleEffects,
+	people.LinkEffects,
+	payroll.WageEffects,
+	networks.NetworkEffects,
+	people.DepartureEffects,
+	nameEffects,
 ))
 
 // NewAuthor returns the user of a view as an author who has no keys, which is enough to preview a command.
@@ -87,8 +102,8 @@ var firstEffects = []command.EffectSpec{
 	{
 		Kind: proposal.EffectBudget, Group: command.MoneyGroup, Title: reason.New("propose/budget"),
 		Fields: []command.Field{
-			payments.RecipientField(),
-			command.TotalField(), payments.PurposeField(), payments.PartsField(), payments.IntervalField(),
+			payments.RecipientField(), command.TotalField(), payments.PurposeField(),
+			payments.PartsField(), payments.IntervalField(),
 		},
 	},
 	{
@@ -117,6 +132,7 @@ var firstEffects = []command.EffectSpec{
 	},
 }
 
+// nameEffects describes the effect that renames the co-op.
 var nameEffects = []command.EffectSpec{{
 	Kind: proposal.EffectName, Group: command.RulesGroup, Title: reason.New("propose/name"),
 	Fields: []command.Field{decide.CoopNameField()},

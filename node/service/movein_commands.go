@@ -90,7 +90,7 @@ func (cmd MoveIn) Records(a *command.Author) ([]command.Unsigned, error) {
 	return all, err
 }
 
-// Plan returns the statements of the import and its summary. If an assignment is wrong, the summary has all rows
+// Plan returns the records of the import and its summary. If an assignment is wrong, the summary has all rows
 // despite the error.
 func (cmd MoveIn) Plan(a *command.Author) (all []command.Unsigned, out Move, err error) {
 	source, err := movein.ParseSource(cmd.From)

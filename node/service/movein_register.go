@@ -63,13 +63,12 @@ func (cmd MoveIn) register(a *command.Author, earlier map[string]earlierBalance,
 // moveDetails saves the contact details of the matched rows, also for people whose admission is only proposed. It
 // replaces nobody's details.
 func moveDetails(a *command.Author, balances []movein.Balance, out *Move) (all []command.Unsigned, err error) {
-	roll := a.State.People
 	if err := coop.CheckSetsDetails(a.Me, record.ID{}); err != nil {
 		return nil, err
 	}
 	proposed, done := view.ProposedWithoutDevice(a.State), map[record.ID]bool{}
 	for i, r := range out.Rows {
-		m, isPerson := roll.Members.Get(r.Account)
+		m, isPerson := a.State.People.Members.Get(r.Account)
 		_, has := a.State.DetailsOf(r.Account)
 		switch p := people.PrivateDetails(balances[i].Contact); {
 		case p == people.PrivateDetails{}, m.Gone(), !isPerson && !r.Admits && proposed[r.Account].Name == "":

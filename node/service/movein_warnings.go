@@ -24,57 +24,58 @@ type balanceWarnings struct {
 	twice, beyond []*reason.Reason
 }
 
-func (w *balanceWarnings) amount(n int64) reason.Amount { return reason.Amount{N: n, Unit: w.unit} }
+func (b *balanceWarnings) amount(n int64) reason.Amount { return reason.Amount{N: n, Unit: b.unit} }
 
 // check collects warnings about a change to an account. held is the amount already booked for the same period.
-func (w *balanceWarnings) check(account record.ID, change, held int64) {
-	s, k := w.State, ledger.AccountKey{Unit: w.unit, Owner: account}
+func (b *balanceWarnings) check(account record.ID, change, held int64) {
+	s, k := b.State, ledger.AccountKey{Unit: b.unit, Owner: account}
 	if held != 0 {
-		w.twice = append(w.twice, reason.New("movein/counts-twice", account, w.amount(held)))
+		b.twice = append(b.twice, reason.New("movein/counts-twice", account, b.amount(held)))
 	}
 	if m, ok := s.People.Members.Get(account); ok && !m.Gone() && change != 0 {
-		w.checkLimits(m.Name, s.Ledger.Account(k).Balance+change, s.Ledger.Limit(s.People, k))
+		b.checkLimits(m.Name, s.Ledger.Account(k).Balance+change, s.Ledger.Limit(s.People, k))
 	}
 }
 
-func (w *balanceWarnings) checkLimits(name string, balance, creditLimit int64) {
+func (b *balanceWarnings) checkLimits(name string, balance, creditLimit int64) {
 	// Every person has the same maximum, and this one may not be admitted yet.
-	switch most := w.State.Ledger.MaxBalance(w.State.People, ledger.AccountKey{Unit: w.unit, Owner: w.Me.ID}); {
+	switch most := b.State.Ledger.MaxBalance(b.State.People, ledger.AccountKey{Unit: b.unit, Owner: b.Me.ID}); {
 	case balance < -creditLimit:
-		w.beyond = append(w.beyond, reason.New("movein/below-limit", name, w.amount(balance), w.amount(creditLimit)))
+		b.beyond = append(b.beyond, reason.New("movein/below-limit", name, b.amount(balance), b.amount(creditLimit)))
 	case most > 0 && balance > most:
-		w.beyond = append(w.beyond, reason.New("movein/above-limit", name, w.amount(balance), w.amount(most)))
+		b.beyond = append(b.beyond, reason.New("movein/above-limit", name, b.amount(balance), b.amount(most)))
 	}
 }
 
-func (w *balanceWarnings) list() (all []*reason.Reason) {
-	all = slices.Clone(w.twice[:min(len(w.twice), command.MaxNamed)])
-	if len(w.twice) > command.MaxNamed {
-		all = append(all, reason.New("table/more-errors", len(w.twice)-command.MaxNamed))
+func (b *balanceWarnings) list() (all []*reason.Reason) {
+	all = slices.Clone(b.twice[:min(len(b.twice), command.MaxNamed)])
+	if len(b.twice) > command.MaxNamed {
+		all = append(all, reason.New("table/more-errors", len(b.twice)-command.MaxNamed))
 	}
-	if len(w.beyond) > 0 {
-		all = append(all, reason.New("movein/beyond-limits", len(w.beyond)))
+	if len(b.beyond) > 0 {
+		all = append(all, reason.New("movein/beyond-limits", len(b.beyond)))
 	}
-	return append(all, w.beyond[:min(len(w.beyond), command.MaxNamed)]...)
+	return append(all, b.beyond[:min(len(b.beyond), command.MaxNamed)]...)
 }
 
 // movedBalanceWarnings returns the warnings about the rows that an import from another program proposes.
 func movedBalanceWarnings(v *view.View, unit string, rows []MovedRow) []*reason.Reason {
-	w, sums := balanceWarnings{View: v, unit: unit}, map[record.ID]int64{}
+	warnings := balanceWarnings{View: v, unit: unit}
+	sums := map[record.ID]int64{}
 	for _, r := range rows {
 		sums[r.Account] += r.Amount
 	}
 	for _, r := range rows {
 		sum := sums[r.Account]
 		if r.Admits {
-			w.checkLimits(r.Who, sum, v.State.People.CreditLimitOf(r.Account, unit))
+			warnings.checkLimits(r.Who, sum, v.State.People.CreditLimitOf(r.Account, unit))
 		} else if sum != 0 {
 			_, stated := v.State.Years.Opened(unit, year.OpeningItem{Account: r.Account})
-			w.check(r.Account, sum, stated)
+			warnings.check(r.Account, sum, stated)
 		}
 		delete(sums, r.Account)
 	}
-	return append(w.list(), similarNames(v, rows)...)
+	return append(warnings.list(), similarNames(v, rows)...)
 }
 
 // unopenedBanks asks for the money in each bank account that has no entries and is not among the stated items.
@@ -82,13 +83,13 @@ func unopenedBanks(v *view.View, unit string, stated []year.OpeningItem) (all []
 	if !amount.IsMoney(unit) || !v.State.Menus.Choice().Uses(menu.Bank) {
 		return nil
 	}
-	accounts := slices.DeleteFunc(accounts.BankAccounts(v.State), func(a accounts.BankAccount) bool {
+	inUnit := slices.DeleteFunc(accounts.BankAccounts(v.State), func(a accounts.BankAccount) bool {
 		return a.Unit != unit
 	})
-	if len(accounts) == 0 {
+	if len(inUnit) == 0 {
 		return []*reason.Reason{reason.New("movein/no-bank")}
 	}
-	for _, a := range accounts {
+	for _, a := range inUnit {
 		isStated := slices.ContainsFunc(stated, func(i year.OpeningItem) bool { return i.Account == a.ID })
 		entries := v.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: a.ID}).Entries
 		isUsed := a.Opened != 0 || a.Waiting > 0 || entries > 0
@@ -124,7 +125,8 @@ func similarNames(v *view.View, rows []MovedRow) (all []*reason.Reason) {
 // OpeningWarnings says which balances of an undecided sheet exceed a limit, may count twice or may lack their sign, and
 // whether it needs several votes.
 func OpeningWarnings(v *view.View, b year.OpeningBody) (all []*reason.Reason) {
-	w, corrects := balanceWarnings{View: v, unit: b.Unit}, false
+	warnings := balanceWarnings{View: v, unit: b.Unit}
+	corrects := false
 	var owedClients []record.ID
 	for _, i := range b.Items {
 		if i.Category != "" || i.Class != "" || i.Amount == 0 || v.State.Bank.Accounts.Has(i.Account) ||
@@ -136,7 +138,7 @@ func OpeningWarnings(v *view.View, b year.OpeningBody) (all []*reason.Reason) {
 		if day <= b.Day {
 			held -= was
 		}
-		w.check(i.Account, i.Amount-was, held)
+		warnings.check(i.Account, i.Amount-was, held)
 		corrects = corrects || was != 0
 		if i.Amount > 0 && v.State.Clients.Clients.Has(i.Account) {
 			owedClients = append(owedClients, i.Account)
@@ -145,8 +147,8 @@ func OpeningWarnings(v *view.View, b year.OpeningBody) (all []*reason.Reason) {
 	if owedClients != nil {
 		all = append(all, reason.New("opening/client-credit", owedClients[:min(len(owedClients), command.MaxNamed)]))
 	}
-	for _, v := range v.State.Invoices.Invoices.All() {
-		if !corrects && !v.Withdrawn && v.Unit == b.Unit && v.Day <= b.Day {
+	for _, inv := range v.State.Invoices.Invoices.All() {
+		if !corrects && !inv.Withdrawn && inv.Unit == b.Unit && inv.Day <= b.Day {
 			all = append(all, reason.New("opening/invoices", b.Day.String()))
 			break
 		}
@@ -154,7 +156,7 @@ func OpeningWarnings(v *view.View, b year.OpeningBody) (all []*reason.Reason) {
 	if n := len(years.OpeningProposals(b)); n > 1 {
 		all = append(all, reason.New("opening/parts", n))
 	}
-	all = append(all, w.list()...)
+	all = append(all, warnings.list()...)
 	if years.StatedOpening(v, b.Unit).Day == 0 { // a correction states only what changes
 		all = append(all, unopenedBanks(v, b.Unit, b.Items)...)
 	}

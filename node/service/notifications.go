@@ -22,7 +22,7 @@ const (
 	renewReminderBefore = 3 * view.Day
 )
 
-// reminders returns the notifications about things that are due: missing votes, unanswered payments and requests,
+// reminders returns the notifications about what is due: missing votes, unanswered payments and requests,
 // deadlines and pickups of orders, expiring listings, and listings with conflicting edits. A vote is due from the
 // shortest voting period of the bylaws before the proposal can be closed.
 func reminders(v *view.View) (all []view.Notification) {

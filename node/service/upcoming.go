@@ -10,14 +10,15 @@ import (
 // tieOrder sorts dates at the same time by their What. Those that it leaves out come first.
 var tieOrder = []string{"shift", "booking", "meeting", "vote"}
 
-const maxUpcomingPerKind = 2 // so that many orders cannot crowd out the next meeting
+// maxUpcomingPerKind keeps many orders from crowding out the next meeting.
+const maxUpcomingPerKind = 2
 
 // Upcoming returns the user's next dates of each kind, earliest first.
 func Upcoming(v *view.View) (next []view.UpcomingDate) {
 	var all []view.UpcomingDate
-	for _, t := range v.Subjects {
-		if t.ComingDates != nil {
-			all = append(all, t.ComingDates(v)...)
+	for _, subject := range v.Subjects {
+		if subject.ComingDates != nil {
+			all = append(all, subject.ComingDates(v)...)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b view.UpcomingDate) int {

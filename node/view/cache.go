@@ -14,7 +14,7 @@ type Cache struct {
 // derived is a result of [Derive], with the version of its inputs.
 type derived struct{ version, value any }
 
-// Derive returns the result of build, which successive desks share under a name until version changes. The version is
+// Derive returns the result of build, which successive views share under a name until version changes. The version is
 // a comparable value that covers all that build reads, usually the Identity of a table. The caller must not modify the
 // result. Names must come from a fixed set, because results are only ever replaced.
 func Derive[T any](v *View, name string, version any, build func() T) T {

@@ -83,7 +83,7 @@ type Reply struct {
 	Amount   int64      `json:"amount"` // the total that Body names, in minor units
 	Subject  string     `json:"subject"`
 	Body     string     `json:"body"`
-	Stage    string     `json:"stage,omitempty"` // the [sales.Outlook.Stage] of which the customer was last told
+	Stage    string     `json:"stage,omitempty"` // the sales.Outlook.Stage of which the customer was last told
 }
 
 // ReplyState says how far a [Reply] has got.

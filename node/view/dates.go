@@ -11,11 +11,13 @@ import (
 	"coop/node/zone"
 )
 
+// Day is 24 hours. A day of the calendar can be shorter or longer.
 const Day = 24 * time.Hour
 
 // Today returns the date on this computer. It is the default wherever a date or a year can be left out.
 func (v *View) Today() bank.Day { return bank.DayOf(v.Now.Local()) }
 
+// DayAt returns the date in UTC at a time in Unix milliseconds.
 func DayAt(millis int64) bank.Day { return bank.DayOf(time.UnixMilli(millis).UTC()) }
 
 // LocalDay returns the start of the local day that has the same date as t.
@@ -24,6 +26,7 @@ func LocalDay(t time.Time) time.Time { return parse.At(t, time.Time{}) }
 // MonthName formats a month as YYYY-MM.
 func MonthName(m period.Month) string { return m.Start().Format("2006-01") }
 
+// DaysOf returns the first and the last day of a month.
 func DaysOf(m period.Month) (first, last bank.Day) {
 	return bank.DayOf(m.Start()), bank.DayOf((m + 1).Start()) - 1
 }

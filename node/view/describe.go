@@ -16,11 +16,11 @@ func (v *View) Says(r *record.Record) *reason.Reason {
 	if r.HeaderOnly {
 		return reason.New("record/hollow", r.Kind)
 	}
-	for _, t := range v.Subjects {
-		if t.DescribeRecord == nil {
+	for _, subject := range v.Subjects {
+		if subject.DescribeRecord == nil {
 			continue
 		}
-		if says := t.DescribeRecord(v, r); says != nil {
+		if says := subject.DescribeRecord(v, r); says != nil {
 			return says
 		}
 	}
@@ -58,9 +58,9 @@ func (v *View) PaymentCause(p ledger.Payment) (label string, what *reason.Reason
 		return "network", what
 	}
 	label, derived := v.State.Ledger.Labels.Get(p.ID)
-	for _, t := range v.Subjects {
-		if derived && what == nil && t.DescribePayment != nil {
-			what = t.DescribePayment(v, p, label)
+	for _, subject := range v.Subjects {
+		if derived && what == nil && subject.DescribePayment != nil {
+			what = subject.DescribePayment(v, p, label)
 		}
 	}
 	return label, what

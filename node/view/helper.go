@@ -11,7 +11,7 @@ import (
 )
 
 // OnBehalfOf returns the view of someone whom the user helps, given by name or ID. Its Me is that person, without
-// their roles. It returns d itself if typed is empty or names the user.
+// their roles. It returns v itself if typed is empty or names the user.
 func (v *View) OnBehalfOf(typed string) (*View, error) {
 	if typed == "" || v.State == nil {
 		return v, nil
@@ -26,6 +26,8 @@ func (v *View) OnBehalfOf(typed string) (*View, error) {
 	return v.As(owner), nil
 }
 
+// As returns the view of someone whom the user helps, like [View.OnBehalfOf]. The caller must know that the user may
+// act for them.
 func (v *View) As(owner member.Member) *View {
 	theirs := *v
 	theirs.Me, theirs.own = owner, v
@@ -33,7 +35,7 @@ func (v *View) As(owner member.Member) *View {
 	return &theirs
 }
 
-// Own returns the user's own view, which is d unless it came from [View.OnBehalfOf].
+// Own returns the user's own view, which is v unless it came from [View.OnBehalfOf].
 func (v *View) Own() *View {
 	if v.own != nil {
 		return v.own
@@ -72,8 +74,8 @@ func HouseholdOf(people *member.State, m member.Member) (record.ID, bool) {
 	if m.Status != member.StatusAssociate {
 		return record.ID{}, false
 	}
-	if owners := people.HelpedBy(m); len(owners) == 1 {
-		return owners[0], true
+	if helped := people.HelpedBy(m); len(helped) == 1 {
+		return helped[0], true
 	}
 	return record.ID{}, false
 }
@@ -100,7 +102,7 @@ type Nominee struct {
 	Proposal record.ID
 }
 
-// ProposedWithoutDevice returns those people by their future IDs.
+// ProposedWithoutDevice returns each [Nominee] by their future ID.
 func ProposedWithoutDevice(s *coop.State) map[record.ID]Nominee {
 	all := map[record.ID]Nominee{}
 	for id := range s.Proposals.Undecided.All() {

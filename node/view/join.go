@@ -136,7 +136,7 @@ func (v *View) FindPendingJoin(typed string) (PendingJoin, error) {
 	return FindJoinRequest(typed, all, func(c PendingJoin) member.JoinRequest { return c.Request })
 }
 
-// FindJoinRequest returns the only element of cards whose request has a name or an ID prefix. If several match, the
+// FindJoinRequest returns the only element of requests whose request has a name or an ID prefix. If several match, the
 // error lists their IDs.
 func FindJoinRequest[T any](typed string, requests []T, request func(T) member.JoinRequest) (found T, err error) {
 	typed = strings.TrimSpace(typed)

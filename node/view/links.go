@@ -50,7 +50,7 @@ func (v *View) PeersCalled(typed string) (ids []replica.SessionID) {
 	return ids
 }
 
-// ownsCarried reports whether the member with a name has such a device.
+// ownsCarried reports whether the member with a name has a device for which [View.IsCarried] is true.
 func (v *View) ownsCarried(name string) bool {
 	return v.Links != nil && v.State != nil && slices.ContainsFunc(v.Links().Carried, func(device record.Key) bool {
 		owner, err := v.State.People.Author(device)

@@ -15,6 +15,9 @@ import (
 // A listing that a helper posts for a member without a device names that member in a tag, because released nodes
 // reject any other field. The helper stays its owner, and the member is paid directly instead of through a deal.
 
+// ForPrefix begins the tag that names the member without a device for whom a helper has posted a listing. It is a tag
+// because released nodes reject any other field. The helper stays the owner, and the member is paid directly instead of
+// through a deal.
 const ForPrefix = "for:"
 
 // TagFor returns the tag that says for whom a listing was posted.

@@ -49,15 +49,15 @@ type Local struct {
 	// that is all that a removed device learns of its removal.
 	LockedOut bool
 
-	AskedAt  time.Time    // when the current command was given, or zero; see [peers.Answering]
+	AskedAt  time.Time    // when the current command was given, or zero; see peers.Answering
 	Offered  int          // how many records, in order of arrival, may have left in a session or a sync file
 	Arrived  [2]int       // the range of records that came after a gap, until the user has been told
 	OftenMet []record.Key // the computers that were online with those of two other members on several recent days
 
 	Synced    time.Time  // when this node last completed a pull or read a sync file, to within an hour
-	Reversals []Reversal // oldest first; see [tellers.CurrentReversals]
+	Reversals []Reversal // oldest first; see tellers.CurrentReversals
 
-	TellerHeard replica.Heard // see [decide.VoterWait]
+	TellerHeard replica.Heard // see decide.VoterWait
 
 	Clock        *reason.Reason // a warning about the local clock, or nil
 	ClockBlocked bool           // whether actions that depend on the clock are suspended

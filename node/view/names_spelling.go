@@ -14,6 +14,7 @@ import (
 
 var namePunctuation = strings.NewReplacer("'", "", "’", "", "-", " ", ",", " ", ".", " ")
 
+// NameWords splits a name into words, without case, accents and punctuation.
 func NameWords(name string) []string {
 	return strings.Fields(namePunctuation.Replace(listing.Fold(name)))
 }

@@ -23,10 +23,10 @@ const (
 	WhyAll       Why = "everybody" // everyone is notified
 )
 
-// MaxNotifications bounds the result of [service.Notifications].
+// MaxNotifications bounds the result of [coop/node/service.Notifications].
 const MaxNotifications = 100
 
-// Notification is a notification about an event or a reminder.
+// A Notification tells the user of an event, or reminds them of something that is due.
 type Notification struct {
 	Place int       // position of its record in this node's order of arrival, or 0 if time alone caused it
 	ID    record.ID // the ID of that record; for a reminder, that of its subject
@@ -40,7 +40,7 @@ type Notification struct {
 
 	Pending bool // whether the tellers have yet to confirm what it says; see [MarkPending]
 
-	By       record.ID // who caused it, see maxPerSource
+	By       record.ID // who caused it
 	Answered bool      // whether the user has done what it asks for
 	Outcome  bool      // whether it reports how a proposal ended
 }

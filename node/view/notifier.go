@@ -146,11 +146,11 @@ func (v *View) withHouseholds(own, others []Notification) []Notification {
 // keepingActs returns a view that loads acts from the previous scan if it can, and keeps them in next. Each scan reads
 // nearly the same records, and the store is the slowest part of that. Documents can be erased, so they are not kept.
 func (v *View) keepingActs(next *NotificationCache) *View {
-	view := *v
+	keeping := *v
 	previous := v.Cache.notifications.acts
 	room := maxKeptActBytes
 	next.acts = make(map[record.ID]*record.Record, len(previous))
-	view.Load = func(ref history.Ref) *record.Record {
+	keeping.Load = func(ref history.Ref) *record.Record {
 		r := previous[v.Coop.History().At(ref).ID]
 		if r == nil {
 			r = v.Load(ref)
@@ -161,7 +161,7 @@ func (v *View) keepingActs(next *NotificationCache) *View {
 		}
 		return r
 	}
-	return &view
+	return &keeping
 }
 
 // read adds the notifications for one record, judged by the current state.
@@ -172,11 +172,11 @@ func (r *Notifier) read(ref history.Ref) {
 	r.ReadAs(n, at.Kind, ref)
 }
 
-// ReadAs adds the notifications for a record of a kind, which counts as an action of n.by.
+// ReadAs adds the notifications for a record of a kind, which counts as an action of n.By.
 func (r *Notifier) ReadAs(n Notification, kind string, ref history.Ref) {
-	for _, t := range r.Subjects {
-		if t.Notify != nil {
-			t.Notify(r, n, kind, ref)
+	for _, subject := range r.Subjects {
+		if subject.Notify != nil {
+			subject.Notify(r, n, kind, ref)
 		}
 	}
 	if n.By == r.Me.ID {
@@ -185,9 +185,9 @@ func (r *Notifier) ReadAs(n Notification, kind string, ref history.Ref) {
 		}
 		return
 	}
-	for _, t := range r.Subjects {
-		if t.NotifyOfOthers != nil {
-			t.NotifyOfOthers(r, n, kind, ref)
+	for _, subject := range r.Subjects {
+		if subject.NotifyOfOthers != nil {
+			subject.NotifyOfOthers(r, n, kind, ref)
 		}
 	}
 }

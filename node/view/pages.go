@@ -17,21 +17,21 @@ func (v *View) ForPages() *View {
 	if v.State == nil {
 		return v
 	}
-	limited := *v
-	limited.onPages = true
+	forPages := *v
+	forPages.onPages = true
 	if former, gone := v.FormerMember(); gone {
-		limited.usable = []record.ID{former.ID}
+		forPages.usable = []record.ID{former.ID}
 	} else if v.Me.Status == member.StatusAssociate {
-		limited.usable = append([]record.ID{v.Me.ID}, v.State.People.HelpedBy(v.Me)...)
+		forPages.usable = append([]record.ID{v.Me.ID}, v.State.People.HelpedBy(v.Me)...)
 	}
 	if laws := v.State.People.Bylaws; laws.Discreet() && !slices.ContainsFunc(overseers, v.Me.Holds) {
-		own := slices.Concat(limited.usable, []record.ID{v.Me.ID}, v.State.People.HelpedBy(v.Me))
-		limited.discreet = discretion{laws.Text(member.Privacy), own}
+		own := slices.Concat(forPages.usable, []record.ID{v.Me.ID}, v.State.People.HelpedBy(v.Me))
+		forPages.discreet = discretion{laws.Text(member.Privacy), own}
 	}
-	return &limited
+	return &forPages
 }
 
-// OnPages reports whether d comes from [View.ForPages].
+// OnPages reports whether v comes from [View.ForPages].
 func (v *View) OnPages() bool { return v.onPages }
 
 // overseers are the roles that see every figure, whatever the bylaws say.

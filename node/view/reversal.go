@@ -48,6 +48,7 @@ func (p RevertedPayment) HoldsIn(s *coop.Acts) bool {
 	return ok && p.Equals(now) && (!p.Accepted || now.Status == ledger.StatusAccepted)
 }
 
+// Equals reports whether o is a payment, and not a request, of the same amount between the same accounts.
 func (p RevertedPayment) Equals(o ledger.Payment) bool {
 	return !o.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount
 }
@@ -57,7 +58,7 @@ type RevertedDecision struct {
 	_          struct{} `cbor:",toarray"`
 	ID         record.ID
 	Status     proposal.Status
-	Outcome    []byte // see outcomeOf
+	Outcome    []byte // how it ended, as package tellers encodes it
 	Body       proposal.OpenBody
 	Type       tally.Type
 	Choices    []proposal.Choice

@@ -1,6 +1,8 @@
 package view
 
-import "iter"
+import (
+	"iter"
+)
 
 // maxRowsSearched bounds the work of [MayHave], which runs for every page.
 const maxRowsSearched = 200
@@ -17,6 +19,7 @@ func MayHave[K, V any](rows iter.Seq2[K, V], matches func(K, V) bool) bool {
 	return false
 }
 
+// NotEmpty reports whether items yields anything.
 func NotEmpty[V any](items iter.Seq[V]) bool {
 	for range items {
 		return true

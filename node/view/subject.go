@@ -53,8 +53,8 @@ type ItemKind struct {
 
 // KindNamed returns the kind of item that has a name, or zero if no subject has it.
 func (v *View) KindNamed(name string) ItemKind {
-	for _, t := range v.Subjects {
-		for _, kind := range t.Kinds {
+	for _, subject := range v.Subjects {
+		for _, kind := range subject.Kinds {
 			if kind.Name == name {
 				return kind
 			}
@@ -65,18 +65,18 @@ func (v *View) KindNamed(name string) ItemKind {
 
 // Item is something that a task, a notification or a payment can be about, such as a deal or an order.
 type Item struct {
-	Kind  string // such as "deal"; empty if there is no such thing
+	Kind  string // such as "deal"; empty if there is no such item
 	ID    record.ID
 	Title string // text that a user wrote
 }
 
-// Identify returns the thing that has an ID. It does not know people, listings, proposals or payments.
+// Identify returns the item that has an ID. It does not know people, listings, proposals or payments.
 func (v *View) Identify(id record.ID) (Item, bool) {
-	for _, t := range v.Subjects {
-		if t.Identify == nil {
+	for _, subject := range v.Subjects {
+		if subject.Identify == nil {
 			continue
 		}
-		if item := t.Identify(v.State, id); item.Kind != "" {
+		if item := subject.Identify(v.State, id); item.Kind != "" {
 			return item, true
 		}
 	}

@@ -27,8 +27,8 @@ type TaskSource struct {
 
 // TaskSources returns every subject's kinds of tasks, in display order.
 func (v *View) TaskSources() (sources []TaskSource) {
-	for _, t := range v.Subjects {
-		sources = append(sources, t.Tasks...)
+	for _, subject := range v.Subjects {
+		sources = append(sources, subject.Tasks...)
 	}
 	return sources
 }
@@ -38,7 +38,7 @@ func (v *View) TaskSources() (sources []TaskSource) {
 type Task struct {
 	What *reason.Reason // describes the task in one sentence
 	// Dismiss is the key with which the user can dismiss the task, or zero if it must be answered.
-	// See [service.WithDismissed].
+	// See [coop/node/service.WithDismissed].
 	Dismiss record.ID
 
 	Proposal *proposal.Proposal // shared with [View.OpenProposals], so it must not be modified
@@ -50,7 +50,7 @@ type Task struct {
 	Device   record.Key
 	People   []record.ID
 	Amounts  []reason.Amount
-	About    record.ID // a [Item]
+	About    record.ID // an [Item]
 }
 
 // Subject returns the ID of what a task is about, or zero.
@@ -92,6 +92,7 @@ type TaskList struct {
 	Hidden int // number of further tasks that are left out to contain a flood, see [WithoutFlood]
 }
 
+// Add appends a task to the list.
 func (l *TaskList) Add(t Task) { l.Tasks = append(l.Tasks, t) }
 
 // AddUpTo adds t, or counts it as hidden if the list already has limit tasks.

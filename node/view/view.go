@@ -17,10 +17,6 @@ import (
 
 // View is a snapshot of what a node knows. The node builds one in its event loop for each query or command. Coop
 // belongs to that loop and must not be retained; the other fields may be.
-//
-// A method belongs here if it derives facts that commands, tasks or several responses need, and returns them as values
-// or [reason.Reason] codes. One that builds a response or needs the reader's language belongs to the View of ui/api,
-// one that prepares records to node/wish, and a rule on which all nodes must agree to a package in crdt.
 type View struct {
 	Coop   *coop.Coop
 	State  *coop.State   // the state of Coop at this moment; nil if the node holds no records

@@ -22,44 +22,44 @@ type Figures struct {
 }
 
 // Count returns the votes that the figures state.
-func (r BallotReader) Count(f Figures) (b proposal.CountBody, err error) {
-	b = proposal.CountBody{
-		Poll: r.Poll.ID, Revision: r.Poll.Revision, OnPaper: f.OnPaper || f.Blank|f.Spoiled > 0, Voters: f.Voters,
+func (b BallotReader) Count(f Figures) (body proposal.CountBody, err error) {
+	body = proposal.CountBody{
+		Poll: b.Poll.ID, Revision: b.Poll.Revision, OnPaper: f.OnPaper || f.Blank|f.Spoiled > 0, Voters: f.Voters,
 		None: f.None, Blank: f.Blank, Spoiled: f.Spoiled,
 	}
 	var votes []tally.Vote
-	switch ranked := r.Poll.Type.Shape() == tally.Ranks; {
+	switch ranked := b.Poll.Type.Shape() == tally.Ranks; {
 	case ranked && f.BLT+f.Papers == "" && len(f.Totals) == 0 && f.None > 0: // every paper was for none
-		votes, b.None = []tally.Vote{{Copies: int(f.None)}}, 0
+		votes, body.None = []tally.Vote{{Copies: int(f.None)}}, 0
 	case ranked != (f.BLT+f.Papers != ""), ranked == (len(f.Totals) > 0 || (!ranked && f.None > 0)),
-		f.BLT != "" && f.Papers != "", (r.Poll.Type == tally.TypeApprove) != (f.Voters > 0):
-		return b, reason.New("room/count-form")
+		f.BLT != "" && f.Papers != "", (b.Poll.Type == tally.TypeApprove) != (f.Voters > 0):
+		return body, reason.New("room/count-form")
 	case !ranked:
-		b.Totals, err = r.Totals(f.Totals)
-		return b, err
+		body.Totals, err = b.Totals(f.Totals)
+		return body, err
 	case f.BLT != "":
 		var blank int64
-		votes, blank, err = r.papersInFile(f.BLT)
-		b.Blank = uint32(min(int64(b.Blank)+blank, 1<<31))
+		votes, blank, err = b.papersInFile(f.BLT)
+		body.Blank = uint32(min(int64(body.Blank)+blank, 1<<31))
 	default:
-		votes, err = r.typedPapers(f.Papers)
+		votes, err = b.typedPapers(f.Papers)
 	}
 	// Sorting hides the order of the papers, and lets two scrutineers reach the same body independently.
-	slices.SortFunc(votes, func(a, b tally.Vote) int { return slices.Compare(a.Marks, b.Marks) })
+	slices.SortFunc(votes, func(x, y tally.Vote) int { return slices.Compare(x.Marks, y.Marks) })
 	for i, v := range votes {
 		if i == 0 || !slices.Equal(v.Marks, votes[i-1].Marks) {
-			b.Ranked = append(b.Ranked, proposal.RankedPaper{Marks: NarrowMarks(v.Marks)})
+			body.Ranked = append(body.Ranked, proposal.RankedPaper{Marks: NarrowMarks(v.Marks)})
 		}
-		copies := &b.Ranked[len(b.Ranked)-1].Copies
+		copies := &body.Ranked[len(body.Ranked)-1].Copies
 		*copies = uint32(min(int64(*copies)+int64(v.Copies), 1<<31))
 	}
-	b.OnPaper = true
-	return b, err
+	body.OnPaper = true
+	return body, err
 }
 
 // Totals reads NAME=N for the answers of a motion, or else for the options.
-func (r BallotReader) Totals(typed []string) ([]uint32, error) {
-	totals, seen := make([]uint32, cmp.Or(len(r.Names), len(r.Poll.Type.Answers()))), map[int]bool{}
+func (b BallotReader) Totals(typed []string) ([]uint32, error) {
+	totals, seen := make([]uint32, cmp.Or(len(b.Names), len(b.Poll.Type.Answers()))), map[int]bool{}
 	for _, one := range typed {
 		at := strings.LastIndex(one, "=")
 		n, ok := parse.Int[int32](one[at+1:])
@@ -68,10 +68,10 @@ func (r BallotReader) Totals(typed []string) ([]uint32, error) {
 		}
 		var err error
 		marks := []int{0}
-		if len(r.Names) == 0 {
-			marks, err = r.answer([]string{one[:at]})
+		if len(b.Names) == 0 {
+			marks, err = b.answer([]string{one[:at]})
 		} else {
-			marks[0], err = r.option(one[:at])
+			marks[0], err = b.option(one[:at])
 		}
 		if err != nil {
 			return nil, err
@@ -83,13 +83,13 @@ func (r BallotReader) Totals(typed []string) ([]uint32, error) {
 	return totals, nil
 }
 
-func (r BallotReader) typedPapers(lines string) (all []tally.Vote, err error) {
+func (b BallotReader) typedPapers(lines string) (all []tally.Vote, err error) {
 	for i, line := range strings.Split(lines, "\n") {
 		numbers := strings.Fields(strings.ReplaceAll(line, ",", " "))
 		if len(numbers) == 0 {
 			continue
 		}
-		marks, err := r.Marks(numbers)
+		marks, err := b.Marks(numbers)
 		if err != nil {
 			return nil, reason.New("room/paper", i+1, err)
 		}
@@ -99,10 +99,10 @@ func (r BallotReader) typedPapers(lines string) (all []tally.Vote, err error) {
 }
 
 // papersInFile reads a BLT file, whose candidates are matched by name. It counts the blank papers apart.
-func (r BallotReader) papersInFile(text string) (all []tally.Vote, blank int64, err error) {
+func (b BallotReader) papersInFile(text string) (all []tally.Vote, blank int64, err error) {
 	file, err := blt.Parse(text)
 	if err == nil {
-		_, _, err = file.Contest(r.Poll.Type)
+		_, _, err = file.Contest(b.Poll.Type)
 	}
 	if err != nil {
 		return nil, 0, err
@@ -112,13 +112,13 @@ func (r BallotReader) papersInFile(text string) (all []tally.Vote, blank int64, 
 		for rank, equals := range ballot.Ranks {
 			for _, candidate := range equals {
 				choice := file.Candidates[candidate].Name
-				if r.Poll.Type == tally.TypeRank {
+				if b.Poll.Type == tally.TypeRank {
 					choice += "=" + strconv.Itoa(rank+1)
 				}
 				choices = append(choices, choice)
 			}
 		}
-		marks, err := r.Marks(choices)
+		marks, err := b.Marks(choices)
 		if err != nil {
 			return nil, 0, reason.New("room/paper", ballot.Line, err)
 		}

@@ -68,8 +68,8 @@ func BankSignatures(v *view.View, a bank.Account) iter.Seq[BankSignature] {
 func lineSignature(
 	v *view.View, signers bank.Signers, a bank.Account, l bank.Line, version bank.Version,
 ) BankSignature {
-	s, purpose := BankSignature{Reassign: l.Posted, Key: l.Key, Version: version},
-		v.State.Bank.SignedPurpose(l.Key, version.By)
+	s := BankSignature{Reassign: l.Posted, Key: l.Key, Version: version}
+	purpose := v.State.Bank.SignedPurpose(l.Key, version.By)
 	signed := []any{l.Key, version, l.Posted}
 	if !purpose.Equal(bank.Purpose{}) {
 		signed = append(signed, purpose)

@@ -9,8 +9,8 @@ import (
 	"coop/node/view"
 )
 
-// FindEntry is like the function [findEntryByID], and also takes the record that entered a single line, once it is
-// booked.
+// FindEntry returns the ID of the entry between categories, the payment or the import that an ID prefix names in the
+// books. It also takes the record that entered a single line, once that is booked. See [findEntryByID].
 func FindEntry(v *view.View, typed string) (record.ID, error) {
 	id, err := findEntryByID(v.State, typed)
 	if !reason.Is(err, "entry/none") {
@@ -32,6 +32,7 @@ func FindEntry(v *view.View, typed string) (record.ID, error) {
 // import. A correction stands for its target, a claim for its payment, and every payment of a line for that line's
 // latest posting.
 func findEntryByID(s *coop.State, typed string) (record.ID, error) {
+	noEntry := reason.New("entry/none", typed)
 	id, err := FindEntryOrCorrection(s, typed)
 	if c, ok := s.Bank.Corrections.Get(id); ok {
 		id = c.Change.Target
@@ -39,8 +40,7 @@ func findEntryByID(s *coop.State, typed string) (record.ID, error) {
 		id, err = p.ID, nil
 	} else if claim, none := view.FindExpense(s, typed); err != nil && none == nil && claim.Status == fund.Paid {
 		id, err = claim.Payment(), nil
-	} else if x, none := view.FindRow(s.Bank.Imports, typed,
-		reason.New("entry/none", typed)); err != nil && none == nil {
+	} else if x, none := view.FindRow(s.Bank.Imports, typed, noEntry); err != nil && none == nil {
 		id, err = x.ID, nil
 	}
 	if b, ok := s.Bank.Bookings.Get(id); ok && b.Line.Day != 0 {

@@ -16,6 +16,7 @@ import (
 	"coop/node/view"
 )
 
+// labelDues is the label of a payment that charges dues.
 const labelDues = "levy/" + ledger.LevyDues
 
 // chargedDues is [Debt] for the payment that charged a member's dues.

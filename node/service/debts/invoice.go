@@ -30,6 +30,7 @@ func FindInvoice(s *coop.State, typed string) (invoice.Invoice, error) {
 	return view.FindRow(s.Invoices.Invoices, typed, reason.New("invoice/none", typed))
 }
 
+// InvoiceTotal returns the total of an invoice, with its unit.
 func InvoiceTotal(v invoice.Invoice) reason.Amount {
 	return reason.Amount{N: v.Sum().Total, Unit: v.Unit}
 }

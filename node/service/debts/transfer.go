@@ -23,6 +23,7 @@ type looseLine struct {
 	To record.ID // the other account of a transfer, or zero
 }
 
+// IsTransfer reports whether l names another of the co-op's accounts.
 func (l looseLine) IsTransfer() bool { return l.To != record.ID{} }
 
 // pairs reports whether l and o, which have opposite amounts, are the two sides of one transfer.

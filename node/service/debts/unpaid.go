@@ -67,6 +67,7 @@ func AllUnpaid(s *coop.State) []Unpaid {
 	return all
 }
 
+// UnpaiDOfSuppliers returns the open debts in the accounts of suppliers and customers.
 func UnpaiDOfSuppliers(s *coop.State) []Unpaid { return unpaidOfOwners(s, ledger.OwnerSupplier) }
 
 func unpaidOfOwners(s *coop.State, kind ledger.OwnerKind) (all []Unpaid) {
@@ -127,6 +128,7 @@ func UntransferredClaims(s *coop.State) (all []Unpaid) {
 	return all
 }
 
+// UnpaidSales returns the latest unfinished sales for which a payment or a refund is due.
 func UnpaidSales(s *coop.State) (all []Unpaid) {
 	for x := range view.FirstOf(s.Sales.Unfinished(), MaxUnpaid) {
 		if x.Due() != 0 {

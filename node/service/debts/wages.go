@@ -126,6 +126,7 @@ func UnpaidWages(s *coop.State) (all []Unpaid) {
 	return unpaidOfOwners(s, ledger.OwnerPay)
 }
 
+// DescribeWage names a worker's pay, or the payroll deductions, with the month.
 func DescribeWage(debt wage.Debt) *reason.Reason {
 	month := view.MonthName(year.MonthOf(debt.Day))
 	if debt.Worker == (record.ID{}) {

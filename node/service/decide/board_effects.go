@@ -63,8 +63,8 @@ func narrowedBoardField() command.Field {
 }
 
 func charterNameField() command.Field {
-	return command.BodyField(command.FormField{Name: "name", Input: command.InputLine,
-		Label: reason.New("form/board-name")}, ",BOARD",
+	form := command.FormField{Name: "name", Input: command.InputLine, Label: reason.New("form/board-name")}
+	return command.BodyField(form, ",BOARD",
 		func(_ *command.Author, typed string, _ command.Values, c *member.Charter) error {
 			c.Name = text.Line(typed)
 			return member.CheckGroupName(c.Name)
@@ -81,9 +81,8 @@ func SeatsField(class string) string {
 
 // charterSeatsField is the number of seats that all members elect, and a further number for each class.
 func charterSeatsField() command.Field {
-	f := command.BodyField(command.FormField{Name: "seats", Input: command.InputNumber,
-		Label: reason.New("form/board-seats")}, ",SEATS",
-		readSeats)
+	form := command.FormField{Name: "seats", Input: command.InputNumber, Label: reason.New("form/board-seats")}
+	f := command.BodyField(form, ",SEATS", readSeats)
 	f.Scan = scanSeats
 	f.Family = func(v *view.View) (more []command.FormField) {
 		for _, c := range v.Classes() {
@@ -147,8 +146,8 @@ func roleFor(a *command.Author, board, class string) string {
 }
 
 func charterTermField() command.Field {
-	return command.BodyField(command.FormField{Name: "months", Input: command.InputNumber,
-		Label: reason.New("form/board-term")}, ",MONTHS",
+	form := command.FormField{Name: "months", Input: command.InputNumber, Label: reason.New("form/board-term")}
+	return command.BodyField(form, ",MONTHS",
 		func(_ *command.Author, typed string, _ command.Values, c *member.Charter) error {
 			c.Months, _ = parse.Int[uint32](typed) // anything but a number is out of range
 			return c.Check()
@@ -157,31 +156,37 @@ func charterTermField() command.Field {
 
 // powerFields are the powers, the ceiling and the total.
 func powerFields() []command.Field {
-	powers := command.BodyField(
-		command.FormField{Name: "power", Input: command.InputMany, Optional: true,
-			Label: reason.New("form/board-powers")}, ",POWERS",
-		readPowers)
-	return []command.Field{
-		command.Offering(powerChoices, command.ScannedBy(scanPowers, powers)),
-		command.ScannedBy(command.ScanLeadingAmount, command.BodyField(
-			command.FormField{Name: "ceiling", Input: command.InputAmount,
-				Label: reason.New("form/board-ceiling")}, ",CEILING",
-			func(a *command.Author, typed string, v command.Values, c *member.Charter) error {
-				b, _ := a.State.People.Board(c.Name)
-				u, n, err := command.ReadAmount(a.State, typed,
-					cmp.Or(v.Get("unit"), command.NamedUnit(a.State, typed), b.Unit))
-				c.Unit, c.Ceiling = u.Code, n
-				return err
-			})),
-		command.ScannedBy(command.ScanRest, command.BodyField(
-			command.FormField{Name: "total", Input: command.InputLine, Label: reason.New("form/board-total")}, ",TOTAL",
-			func(a *command.Author, typed string, _ command.Values, c *member.Charter) (err error) {
-				if _, c.Total, err = command.ReadAmount(a.State, typed, c.Unit); err == nil && c.Ceiling > c.Total {
-					return reason.New("board/ceiling-above-total")
-				}
-				return err
-			})),
+	form := command.FormField{
+		Name: "power", Input: command.InputMany, Optional: true, Label: reason.New("form/board-powers"),
 	}
+	powers := command.BodyField(form, ",POWERS", readPowers)
+	return []command.Field{
+		command.Offering(powerChoices, command.ScannedBy(scanPowers, powers)), ceilingField(), totalField(),
+	}
+}
+
+func ceilingField() command.Field {
+	form := command.FormField{Name: "ceiling", Input: command.InputAmount, Label: reason.New("form/board-ceiling")}
+	return command.ScannedBy(command.ScanLeadingAmount, command.BodyField(form, ",CEILING", readCeiling))
+}
+
+func readCeiling(a *command.Author, typed string, v command.Values, c *member.Charter) error {
+	b, _ := a.State.People.Board(c.Name)
+	u, n, err := command.ReadAmount(a.State, typed, cmp.Or(v.Get("unit"), command.NamedUnit(a.State, typed), b.Unit))
+	c.Unit, c.Ceiling = u.Code, n
+	return err
+}
+
+func totalField() command.Field {
+	form := command.FormField{Name: "total", Input: command.InputLine, Label: reason.New("form/board-total")}
+	return command.ScannedBy(command.ScanRest, command.BodyField(form, ",TOTAL", readTotal))
+}
+
+func readTotal(a *command.Author, typed string, _ command.Values, c *member.Charter) (err error) {
+	if _, c.Total, err = command.ReadAmount(a.State, typed, c.Unit); err == nil && c.Ceiling > c.Total {
+		return reason.New("board/ceiling-above-total")
+	}
+	return err
 }
 
 func powerChoices(*view.View) (choices []command.Choice) {

@@ -31,7 +31,7 @@ type BoardVotes struct {
 	CastingVote string `json:"casting_vote,omitempty"` // the chair's vote on a tied motion: yes or no
 }
 
-// named returns the votes to sign. Without any in w, they are those that the other officer has signed.
+// named returns the votes to sign. Without any in cmd, they are those that the other officer has signed.
 func (cmd BoardVotes) named(
 	a *command.Author, poll proposal.Poll, item proposal.Item,
 ) (all []proposal.NamedVote, err error) {

@@ -49,7 +49,7 @@ func AwaitsConsent(v *view.View, void, about record.ID) bool {
 		kind, body := v.Coop.Bind(r.Kind, r.Body)
 		return v.Coop.Try(v.Device, kind, body) == nil
 	}
-	if v, voted := v.State.Proposals.Voted(about, v.Me.ID); voted && v.Time > r.Time {
+	if vote, voted := v.State.Proposals.Voted(about, v.Me.ID); voted && vote.Time > r.Time {
 		return false
 	}
 	return v.State.Proposals.Unclosed(about)

@@ -124,14 +124,14 @@ func Reactions(v *view.View, comment record.ID) map[string][]record.ID {
 	for doc := range view.FirstOf(v.State.DocumentsAbout(meeting.ReactionSchema, comment), maxReadDocuments) {
 		if by, known := v.State.People.Person(doc.Owner); known && !seen[by.ID] {
 			seen[by.ID] = true
-			v, _ := v.Coop.Library().Value(doc.ID)
-			all[v.Text("emoji")] = append(all[v.Text("emoji")], by.ID)
+			value, _ := v.Coop.Library().Value(doc.ID)
+			all[value.Text("emoji")] = append(all[value.Text("emoji")], by.ID)
 		}
 	}
 	return all
 }
 
-// readDiscussion reports mentions, replies, and the comments that [notifier.readDocument] does not know.
+// readDiscussion reports mentions, replies, and the comments on anything but a listing or a proposal.
 func readDiscussion(r *view.Notifier, n view.Notification) {
 	c, ok := r.NewComment(n)
 	if !ok {

@@ -88,7 +88,7 @@ func (cmd React) Records(a *command.Author) ([]command.Unsigned, error) {
 	return command.CreateDocument(meeting.ReactionSchema, ops), nil
 }
 
-// continueThread appends the comments that link the item which the last statement creates to an earlier one. typed is
+// continueThread appends the comments that link the item which the last record creates to an earlier one. typed is
 // the ID of the earlier item or a prefix of it, or "" for no link.
 func continueThread(
 	a *command.Author, all []command.Unsigned, kind thread.Kind, typed string,

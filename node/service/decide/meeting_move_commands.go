@@ -145,7 +145,7 @@ func (cmd PostponeItem) Records(a *command.Author) (all []command.Unsigned, err 
 	return slices.Concat(drops, all, opening, amendments), cmp.Or(err, unmoved)
 }
 
-// moveAmendments returns the statements that end the votes on a motion's undecided amendments, and those that open
+// moveAmendments returns the records that end the votes on a motion's undecided amendments, and those that open
 // them again. The latter must follow the opening of the moved motion, which has the given terms and text.
 func moveAmendments(
 	a *command.Author, p proposal.Proposal, moved proposal.Terms, text string,

@@ -47,7 +47,7 @@ func (cmd ReportOutcome) Records(a *command.Author) ([]command.Unsigned, error) 
 	return []command.Unsigned{{Kind: document.KindCreateText, Body: made.Encode()}}, err
 }
 
-// after returns the report that w makes of the previous one.
+// after returns the report that cmd makes of the previous one.
 func (cmd ReportOutcome) after(r OutcomeReport, now time.Time) (OutcomeReport, error) {
 	if cmd.Progress != nil {
 		switch r.Progress = *cmd.Progress; {

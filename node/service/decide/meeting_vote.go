@@ -50,12 +50,9 @@ func heldByTellers(v *view.View, id record.ID) (int64, bool) {
 // ItemTimes returns when the tellers will consider the notice of a meeting's item served, when they will close it,
 // and whether they accept a request to close it.
 func ItemTimes(v *view.View, p proposal.Proposal) (noticeEnd, closing time.Time, requested bool) {
-	end, requested := v.State.Proposals.ItemTimes(v.State.People, p, func(id record.ID) (int64, bool) {
-		return heldByTellers(v, id)
-	})
-	at, _ := v.State.Proposals.ClosingTime(v.State.People, p, func(id record.ID) (int64, bool) {
-		return heldByTellers(v, id)
-	})
+	held := func(id record.ID) (int64, bool) { return heldByTellers(v, id) }
+	end, requested := v.State.Proposals.ItemTimes(v.State.People, p, held)
+	at, _ := v.State.Proposals.ClosingTime(v.State.People, p, held)
 	return time.UnixMilli(min(end, record.MaxTime)), time.UnixMilli(min(at, record.MaxTime)), requested
 }
 

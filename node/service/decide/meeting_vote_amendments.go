@@ -25,7 +25,7 @@ type FloorText struct {
 	undoes       bool // whether it takes out a defeated amendment
 }
 
-// FloorTextOf returns that text for the motion p in the given state, which may be a trial's.
+// FloorTextOf returns the [FloorText] of the motion p in the given state, which may be a trial's.
 func FloorTextOf(v *view.View, state *coop.Acts, p proposal.Proposal) (t FloorText) {
 	s := state.Proposals
 	poll := s.PollOf(p.ID)
@@ -43,17 +43,17 @@ func carriedText(v *view.View, state *coop.Acts, p proposal.Proposal) (t FloorTe
 		return t
 	}
 	current, _ := view.TextOf(v.Coop, p) // one that cannot be read conflicts
-	for _, v := range votes {
-		if v.stage == "waiting" {
+	for _, vote := range votes {
+		if vote.stage == "waiting" {
 			t.Undecided++
-		} else if !v.answered && v.wronglyIn(current, votes) {
-			v.base, v.proposed, t.undoes = v.proposed, v.base, true
-			t.add(current, v)
+		} else if !vote.answered && vote.wronglyIn(current, votes) {
+			vote.base, vote.proposed, t.undoes = vote.proposed, vote.base, true
+			t.add(current, vote)
 		}
 	}
-	for _, v := range votes {
-		if v.missingFrom(cmp.Or(t.Text, current)) {
-			t.add(current, v)
+	for _, vote := range votes {
+		if vote.missingFrom(cmp.Or(t.Text, current)) {
+			t.add(current, vote)
 		}
 	}
 	hasAmount := func(e proposal.Effect) bool { return e.AmendableAmount().N > 0 }
@@ -73,12 +73,12 @@ func (t FloorText) Unrecorded() *reason.Reason {
 }
 
 // add applies the change of a vote to a motion with the text current.
-func (t *FloorText) add(current string, v amendmentVote) {
+func (t *FloorText) add(current string, vote amendmentVote) {
 	t.Carried++
 	if t.Carried == 1 {
 		t.Text = current
 	}
-	if merged, ok := wording.MergeParagraphs(v.base, t.Text, v.proposed); ok && !v.unread {
+	if merged, ok := wording.MergeParagraphs(vote.base, t.Text, vote.proposed); ok && !vote.unread {
 		t.Text = merged
 	} else {
 		t.Conflict = true
@@ -154,12 +154,12 @@ func undecidedAmendments(v *view.View, p proposal.Proposal, text string) iter.Se
 	s := v.State.Proposals
 	current, _ := view.TextOf(v.Coop, p)
 	return func(yield func(record.ID, string) bool) {
-		for _, v := range amendmentVotes(v, &v.State.Acts, p) {
-			if merged, ok := wording.MergeParagraphs(v.base, cmp.Or(text, current), v.proposed); ok {
-				v.proposed = merged
+		for _, vote := range amendmentVotes(v, &v.State.Acts, p) {
+			if merged, ok := wording.MergeParagraphs(vote.base, cmp.Or(text, current), vote.proposed); ok {
+				vote.proposed = merged
 			}
-			lapsed := s.PollOf(v.id).LeftUndecided() && s.PollOf(p.ID).LeftUndecided()
-			if v.proposed != "" && (lapsed || s.AwaitsMeeting(v.id)) && !yield(v.id, v.proposed) {
+			lapsed := s.PollOf(vote.id).LeftUndecided() && s.PollOf(p.ID).LeftUndecided()
+			if vote.proposed != "" && (lapsed || s.AwaitsMeeting(vote.id)) && !yield(vote.id, vote.proposed) {
 				return
 			}
 		}

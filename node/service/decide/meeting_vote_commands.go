@@ -251,6 +251,6 @@ func (cmd WitnessCount) Records(a *command.Author) ([]command.Unsigned, error) {
 		kind, body := poll.BallotRecord(poll.Revision, []int{slices.IndexFunc(poll.Type.Answers(), inFavour)}, "")
 		return []command.Unsigned{{Kind: kind, Body: body}}, err
 	}
-	return command.FieldRecord(proposal.KindWitness, proposal.WitnessBody{Poll: p.ID, Count: item.Witnessed(p, poll)}),
-		err
+	b := proposal.WitnessBody{Poll: p.ID, Count: item.Witnessed(p, poll)}
+	return command.FieldRecord(proposal.KindWitness, b), err
 }

@@ -57,7 +57,7 @@ func stateAfter(a *command.Author, s command.Unsigned) *coop.Acts {
 	return trial.Acts()
 }
 
-// result returns the body that declares the figures of w. If another scrutineer has declared the same, it is theirs.
+// result returns the body that declares the figures of cmd. If another scrutineer has declared the same, it is theirs.
 func (cmd SignCount) result(
 	a *command.Author, p proposal.Proposal, poll proposal.Poll, item proposal.Item,
 ) ([]byte, error) {

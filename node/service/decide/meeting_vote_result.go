@@ -11,13 +11,14 @@ import (
 // ResultDoubts returns what is wrong with the declared result of an item in the given state, which may be a trial's.
 func ResultDoubts(v *view.View, state *coop.Acts, id record.ID) []*reason.Reason {
 	p, _ := state.Proposals.Proposals.Get(id)
-	return state.Proposals.Doubts(state.People, p, func(id record.ID) (int64, bool) { return heldByTellers(v, id) },
-		func(id record.ID) (roll proposal.RollBody) {
-			if ref, held := v.Coop.History().Find(id); held && v.Coop.History().At(ref).Kind == proposal.KindRoll {
-				roll, _ = view.DecodeFields[proposal.RollBody](v.Load(ref))
-			}
-			return roll
-		})
+	held := func(id record.ID) (int64, bool) { return heldByTellers(v, id) }
+	loadRoll := func(id record.ID) (roll proposal.RollBody) {
+		if ref, ok := v.Coop.History().Find(id); ok && v.Coop.History().At(ref).Kind == proposal.KindRoll {
+			roll, _ = view.DecodeFields[proposal.RollBody](v.Load(ref))
+		}
+		return roll
+	}
+	return state.Proposals.Doubts(state.People, p, held, loadRoll)
 }
 
 // BeforeNotice reports whether a vote on the item p would now come before the end of its notice. An amendment needs

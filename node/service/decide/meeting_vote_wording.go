@@ -109,15 +109,15 @@ func WordingDoubts(v *view.View, p proposal.Proposal) (all []*reason.Reason) {
 		return nil
 	}
 	votes := amendmentVotes(v, &v.State.Acts, motion)
-	for _, v := range votes {
+	for _, vote := range votes {
 		switch {
-		case p.ID != motion.ID && p.ID != v.id:
-		case v.stage != "carried" && s.Suspended(s.PollOf(v.id)) && v.isIn(text):
-			all = append(all, reason.New("doubt/amendment-disputed", v.number))
-		case v.wronglyIn(text, votes):
-			all = append(all, reason.New("doubt/amendment-kept", v.number))
-		case v.missingFrom(text):
-			all = append(all, reason.New("doubt/amendment-omitted", v.number))
+		case p.ID != motion.ID && p.ID != vote.id:
+		case vote.stage != "carried" && s.Suspended(s.PollOf(vote.id)) && vote.isIn(text):
+			all = append(all, reason.New("doubt/amendment-disputed", vote.number))
+		case vote.wronglyIn(text, votes):
+			all = append(all, reason.New("doubt/amendment-kept", vote.number))
+		case vote.missingFrom(text):
+			all = append(all, reason.New("doubt/amendment-omitted", vote.number))
 		}
 	}
 	for _, e := range p.Effects {

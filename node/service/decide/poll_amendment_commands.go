@@ -48,8 +48,8 @@ func (cmd ProposeAmendment) Records(a *command.Author) ([]command.Unsigned, erro
 	if len(mine) >= MaxShownAmendments {
 		return nil, reason.New("amend/many-open", MaxShownAmendments)
 	}
-	made := proposal.Amendment{Poll: p.ID, Base: int64(revision), Text: cmd.Text,
-		Reason: text.Line(cmd.Reason)}.Create()
+	proposed := proposal.Amendment{Poll: p.ID, Base: int64(revision), Text: cmd.Text, Reason: text.Line(cmd.Reason)}
+	made := proposed.Create()
 	return []command.Unsigned{{Kind: document.KindCreateText, Body: made.Encode()}}, nil
 }
 

@@ -83,11 +83,12 @@ type Vote struct {
 	Revision int
 }
 
-// Ballot returns the command for which w is short.
+// Ballot returns the command for which cmd is short.
 func (cmd Vote) Ballot() CastBallot {
 	return CastBallot{Proposal: cmd.Proposal, Choices: []string{cmd.Option}, Reason: cmd.Reason, Revision: cmd.Revision}
 }
 
+// MarshalJSON encodes cmd as its [Vote.Ballot].
 func (cmd Vote) MarshalJSON() ([]byte, error) { return json.Marshal(cmd.Ballot()) }
 
 // SentAs tells a client of the API to which endpoint it posts cmd.

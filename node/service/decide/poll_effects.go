@@ -17,8 +17,8 @@ var PollEffects = []command.EffectSpec{
 		Fields: []command.Field{mandateRoleField(), mandateSeatsField(), mandateTypeField(), convenerField()},
 	},
 	{
-		Kind: proposal.EffectFill, Title: reason.New("propose/fill"), Fields: []command.Field{fillRoleField(),
-			endOfTermField()},
+		Kind: proposal.EffectFill, Title: reason.New("propose/fill"),
+		Fields: []command.Field{fillRoleField(), endOfTermField()},
 	},
 }
 

@@ -25,9 +25,9 @@ func addedVote(v *view.View, p proposal.Proposal, voter record.ID) (proposal.Vot
 	s := v.State.Proposals
 	if _, counted := s.Voted(p.ID, voter); !counted {
 		ballot, _ := s.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
-		for _, v := range slices.Backward(ballot.Votes) {
-			if v.Late && v.Time <= p.ClosesAt && !s.MarkingOf(v).Lapsed {
-				return v, true
+		for _, vote := range slices.Backward(ballot.Votes) {
+			if vote.Late && vote.Time <= p.ClosesAt && !s.MarkingOf(vote).Lapsed {
+				return vote, true
 			}
 		}
 	}

@@ -44,19 +44,22 @@ func PollTemplates(v *view.View) (all []PollTemplate) {
 			continue
 		}
 		shown[author.ID]++
-		v, _ := v.Coop.Library().Value(doc.ID)
+		value, _ := v.Coop.Library().Value(doc.ID)
 		o := PollOutline{
-			Name: text.Line(v.Text("name")), Type: v.Text("type"), Title: v.Text("title"), Text: v.Text("text"),
-			Options: strings.FieldsFunc(v.Text("options"), func(r rune) bool { return r == '\n' }),
-			Seats:   int(v.Int("seats")), Top: int(v.Int("top")), Days: int(v.Int("days")),
+			Name:    text.Line(value.Text("name")),
+			Type:    value.Text("type"),
+			Title:   value.Text("title"),
+			Text:    value.Text("text"),
+			Options: strings.FieldsFunc(value.Text("options"), func(r rune) bool { return r == '\n' }),
+			Seats:   int(value.Int("seats")),
+			Top:     int(value.Int("top")),
+			Days:    int(value.Int("days")),
 		}
 		if o.Name != "" && tally.Type(o.Type).Known() {
 			all = append(all, PollTemplate{o, doc.ID, author.ID})
 		}
 	}
-	slices.SortStableFunc(all, func(a, b PollTemplate) int {
-		return alphabet.Compare(a.Name, b.Name)
-	})
+	slices.SortStableFunc(all, func(a, b PollTemplate) int { return alphabet.Compare(a.Name, b.Name) })
 	return all
 }
 

@@ -103,7 +103,7 @@ func (cmd DeletePollTemplate) Records(a *command.Author) ([]command.Unsigned, er
 	return command.SingleRecord(coop.KindErase, coop.EraseBody{Doc: t.ID}), err
 }
 
-// withTemplate fills in what w leaves out from its template, if it names one.
+// withTemplate fills in what cmd leaves out from its template, if it names one.
 func (cmd OpenProposal) withTemplate(v *view.View) (OpenProposal, error) {
 	if cmd.Template == "" {
 		return cmd, nil

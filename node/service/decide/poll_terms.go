@@ -27,7 +27,7 @@ type PollOption struct {
 	Changes []command.Change `json:"changes,omitempty"` // further effects, each given as named fields
 }
 
-// readPoll resolves the fields of w that only polls have into t, whose effects are already set.
+// readPoll resolves the fields of cmd that only polls have into t, whose effects are already set.
 func readPoll(a *command.Author, cmd OpenProposal, t *proposal.Terms) (err error) {
 	t.Type = tally.Type(cmd.Type)
 	t.Seats = cmd.Seats

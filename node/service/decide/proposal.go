@@ -14,7 +14,8 @@ import (
 	"coop/node/view"
 )
 
-const TaskVote view.TaskKind = "vote" // vote on an open proposal
+// TaskVote asks the user to vote on an open proposal.
+const TaskVote view.TaskKind = "vote"
 
 // ProposalSubject is the [view.Subject] of proposals and votes.
 var ProposalSubject = view.Subject{
@@ -25,7 +26,7 @@ var ProposalSubject = view.Subject{
 	NotifyOfOthers: notifyOfProposal,
 }
 
-// awaitedVotes is a result of [AwaitingVote]. It names its voter and time, because callers change both on a desk.
+// awaitedVotes is a result of [AwaitingVote]. It names its voter and time, because callers change both on a view.
 type awaitedVotes struct {
 	voter record.ID
 	at    time.Time

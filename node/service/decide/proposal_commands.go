@@ -68,21 +68,21 @@ func (cmd OpenProposal) Records(a *command.Author) ([]command.Unsigned, error) {
 	if cmd.Draft != "" && cmd.Text != "" {
 		return nil, reason.New("draft/has-text")
 	}
-	d, err := cmd.Resolve(a)
+	t, err := cmd.Resolve(a)
 	if err != nil {
 		return nil, err
 	}
-	if err := checkAgreementText(cmd, d.Effects); err != nil {
+	if err := checkAgreementText(cmd, t.Effects); err != nil {
 		return nil, err
 	}
-	all, err := OpenWithText(a, d, cmd.Text)
+	all, err := OpenWithText(a, t, cmd.Text)
 	if err != nil {
 		return nil, err
 	}
 	return continueThread(a, all, thread.Vote, cmd.Continues)
 }
 
-// OpenWithText returns the statement that opens t, after one that creates its text if there is any.
+// OpenWithText returns the record that opens t, after one that creates its text if there is any.
 func OpenWithText(a *command.Author, t proposal.Terms, text string) ([]command.Unsigned, error) {
 	kind, body, err := t.Record(a.State.People, a.Me.ID)
 	opening := command.Unsigned{Kind: kind, Body: body}
@@ -122,7 +122,7 @@ func ProposeEach(a *command.Author, title string, effects [][]proposal.Effect) (
 	return all, nil
 }
 
-// Terms returns the body that w would sign now, except that a new text is left out.
+// Terms returns the body that cmd would sign now, except that a new text is left out.
 func (cmd OpenProposal) Terms(a *command.Author) (proposal.OpenBody, error) {
 	t, err := cmd.PollTerms(a)
 	return t.OpenBody, err
@@ -138,44 +138,44 @@ func (cmd OpenProposal) PollTerms(a *command.Author) (proposal.Terms, error) {
 }
 
 // Resolve resolves everything in cmd except a template and a new text.
-func (cmd OpenProposal) Resolve(a *command.Author) (d proposal.Terms, err error) {
-	d.OpenBody = proposal.OpenBody{Title: text.Line(cmd.Title), Rule: proposal.Rule(cmd.Rule)}
+func (cmd OpenProposal) Resolve(a *command.Author) (t proposal.Terms, err error) {
+	t.OpenBody = proposal.OpenBody{Title: text.Line(cmd.Title), Rule: proposal.Rule(cmd.Rule)}
 	if cmd.Draft != "" {
 		draft, err := view.FindText(a.State, cmd.Draft)
 		if err != nil {
-			return d, err
+			return t, err
 		}
-		d.Doc, d.Version = draft.ID, a.Coop.Library().Version(draft.ID)
+		t.Doc, t.Version = draft.ID, a.Coop.Library().Version(draft.ID)
 		if err := checkNoConflicts(a, draft.ID); err != nil {
-			return d, err
+			return t, err
 		}
-		if d.Title == "" {
-			d.Title = text.Line(draft.Title)
+		if t.Title == "" {
+			t.Title = text.Line(draft.Title)
 		}
 	}
-	if d.Effects, err = readEffects(a, cmd.Effects, cmd.Changes); err != nil {
-		return d, err
+	if t.Effects, err = readEffects(a, cmd.Effects, cmd.Changes); err != nil {
+		return t, err
 	}
-	if err := readPoll(a, cmd, &d); err != nil {
-		return d, err
+	if err := readPoll(a, cmd, &t); err != nil {
+		return t, err
 	}
-	if err := fitToBoard(a, cmd.decider(a, d), &d); err != nil {
-		return d, err
+	if err := fitToBoard(a, cmd.decider(a, t), &t); err != nil {
+		return t, err
 	}
-	if err := CheckEffectsApply(a, d.Effects); err != nil {
-		return d, err
+	if err := CheckEffectsApply(a, t.Effects); err != nil {
+		return t, err
 	}
-	d.Secret = d.Secret || d.MustBeSecret(a.State.People)
-	if d.Rule == "" {
-		d.Rule = proposal.RuleFor(proposal.AllEffects(d.Effects, d.Choices))
+	t.Secret = t.Secret || t.MustBeSecret(a.State.People)
+	if t.Rule == "" {
+		t.Rule = proposal.RuleFor(proposal.AllEffects(t.Effects, t.Choices))
 	}
-	if err = SetDeadline(a, &d, cmd.Days); err == nil && cmd.Closes != "" {
-		d.ClosesAt, err = readDeadline(a, cmd, d)
+	if err = SetDeadline(a, &t, cmd.Days); err == nil && cmd.Closes != "" {
+		t.ClosesAt, err = readDeadline(a, cmd, t)
 	}
 	if cmd.Days == 0 && cmd.Closes == "" {
-		lastUntilMeeting(a, &d)
+		lastUntilMeeting(a, &t)
 	}
-	return d, err
+	return t, err
 }
 
 // readEffects resolves effects that are given as text, then those given as fields.
@@ -207,7 +207,7 @@ func SetDeadline(a *command.Author, t *proposal.Terms, typed int) error {
 	return err
 }
 
-// readDeadline returns the moment that w names. It refuses one that the tellers would not honour.
+// readDeadline returns the moment that cmd names. It refuses one that the tellers would not honour.
 func readDeadline(a *command.Author, cmd OpenProposal, t proposal.Terms) (int64, error) {
 	at, err := input.Deadline(cmd.Closes)
 	over := proposal.Proposal{Effects: t.Effects, ClosesAt: at}.Over(a.State.People, a.Now.UnixMilli())

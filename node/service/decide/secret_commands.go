@@ -37,6 +37,7 @@ func secretBallot(a *command.Author, poll, voter record.ID, marks []int, why str
 	return command.FieldRecord(proposal.KindSecretBallot, b), err
 }
 
+// SecretEffects describes the effect that chooses the trustees of secret ballots.
 var SecretEffects = []command.EffectSpec{{
 	Kind: proposal.EffectTrustees, Group: command.RulesGroup, Title: reason.New("propose/trustees"),
 	Fields: []command.Field{trusteesField()},

@@ -23,7 +23,7 @@ type Message struct {
 	Time time.Time // by the author's clock
 
 	place   int       // its position in this node's order of arrival, from 1
-	settled bool      // whether it is the user's, was answered, is no news, or is older than this device
+	settled bool      // whether it is the user's, was answered, needs no attention, or is older than this device
 	onSlip  bool      // whether it is the note that came with a slip
 	sentFor record.ID // see [sentFor]
 }
@@ -36,6 +36,7 @@ type inbox struct {
 	with, About map[record.ID][]*Message
 }
 
+// InboxOf returns the index of the user's own messages. It is cached and must not be modified.
 func InboxOf(v *view.View) *inbox {
 	v = v.Own()
 	s := v.State

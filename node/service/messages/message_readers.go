@@ -39,7 +39,8 @@ func MessageReaders(v *view.View, to record.ID, parties []record.ID) ([]record.I
 	return record.SortIDs(readers), nil
 }
 
-// MessageRoles returns the roles through which such a message follows the members without a device whom it is for.
+// MessageRoles returns the roles through which a message follows the members without a device whom it is for. The
+// arguments are those of [MessageReaders].
 func MessageRoles(v *view.View, to record.ID, parties []record.ID) (roles []sealed.Role) {
 	if !slices.Contains(parties, to) || !actsForAny(v, v.Own().Me.ID, parties) {
 		parties = []record.ID{to}

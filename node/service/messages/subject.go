@@ -36,7 +36,7 @@ func messageTasks(v *view.View) (list view.TaskList) {
 	return list
 }
 
-// ReadMessageTasks returns the keys of the latest tasks that reading has ended, for [service.Ignored].
+// ReadMessageTasks returns the keys of the latest tasks that reading has ended, for [coop/node/service.Ignored].
 func ReadMessageTasks(v *view.View) (keys []record.ID) {
 	for _, mark := range v.ReadMarks[max(0, len(v.ReadMarks)-maxMessageTasks):] {
 		keys = append(keys, view.DismissKey(TaskMessage, mark.Last))

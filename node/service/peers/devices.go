@@ -75,7 +75,8 @@ func LastSeen(v *view.View, device record.Key) *reason.Reason {
 	}
 }
 
-const TaskRemoveDevice view.TaskKind = "remove-device" // remove or keep a device that may be lost
+// TaskRemoveDevice asks the user to remove or keep a device that may be lost.
+const TaskRemoveDevice view.TaskKind = "remove-device"
 
 // RemoveDeviceTasks asks about the user's older devices if this one was [view.View.Restored]. A lost device can sign
 // until it is revoked.

@@ -15,9 +15,9 @@ import (
 	"coop/node/view"
 )
 
-// A journey is the time that news takes between a device and most of the tellers, by whatever way. Tellers acknowledge
-// an act as soon as they hold it, so every node can read journeys from the timestamps of records. They only ever lead
-// to advice.
+// A journey is the time that records take between a device and most of the tellers, by whatever way. Tellers
+// acknowledge an act as soon as they hold it, so every node can read journeys from the timestamps of records. They only
+// ever lead to advice.
 
 const (
 	journeyDay = 24 * time.Hour // journeys are rounded to days, which hides small differences between clocks
@@ -50,7 +50,7 @@ type journey struct {
 	samples  int // the number of those acts
 }
 
-// usualJourney estimates how long news takes to a device or from it. byDrive says that it may have to go by drive.
+// usualJourney estimates how long records take to a device or from it. byDrive says that it may have to go by drive.
 //
 // Acts show only the way to the tellers, and those that are written while the drive is there do not wait for it. So a
 // journey by drive is taken to be a week, unless answers have been seen to come back sooner.
@@ -207,7 +207,7 @@ func PendingSince(v *view.View) time.Time {
 	return v.Now
 }
 
-// AwaitsJourney reports whether news usually takes days here, and the pending acts have waited no longer than that
+// AwaitsJourney reports whether records usually take days here, and the pending acts have waited no longer than that
 // explains.
 func AwaitsJourney(v *view.View) bool {
 	usual := UsualConfirmation(v)

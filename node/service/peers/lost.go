@@ -16,15 +16,16 @@ import (
 	"coop/node/view"
 )
 
+// Reason codes with which acts are lost.
 const (
 	CodeRemovedDevice = "device/revoked"
 	CodeOrderClosed   = "order/is-closed"
 	CodeOrderSettled  = "order/is-settled"
 	CodeNoOrder       = "order/none"
-
-	// maxLostPerDevice bounds the acts that are loaded, since a stolen device can write many.
-	maxLostPerDevice = 50
 )
+
+// maxLostPerDevice bounds the acts that are loaded, since a stolen device can write many.
+const maxLostPerDevice = 50
 
 // lostCodes are the reasons for which any act counts as lost; a basket or a vote does for every reason. An order or a
 // sale is missing if it was a duplicate.
@@ -81,13 +82,16 @@ func LostActs(v *view.View) []LostAct {
 	})
 }
 
+// SavesBasket reports whether a kind of record saves a basket.
 func SavesBasket(kind string) bool { return kind == order.KindLines || kind == order.KindBasket }
 
+// CastsVote reports whether a kind of record casts a vote.
 func CastsVote(kind string) bool {
 	return kind == proposal.KindCast || kind == proposal.KindBallot || kind == proposal.KindSecretBallot
 }
 
-// IsChoice reports whether a kind of record saves a basket or casts a vote.
+// IsChoice reports whether a kind of record saves a basket or casts a vote. Members make those away from the others,
+// often on a phone, and have stopped looking by the time that they are refused or replaced.
 func IsChoice(kind string) bool { return SavesBasket(kind) || CastsVote(kind) }
 
 // MissedSettlement reports whether a buyer's correction arrived after its order was settled.
@@ -137,6 +141,3 @@ func IsRedone(v *view.View, l LostAct) bool {
 			(bytes.Equal(act.Body, l.Body) || sameBasket || samePoll)
 	})
 }
-
-// This file has the tasks of kind [computer.TaskRedo] about baskets and votes. Members make those away from the others,
-// often on a phone, and have stopped looking by the time that they are refused or replaced.

@@ -71,17 +71,18 @@ func Answering(v *view.View) *view.View {
 	if !slices.ContainsFunc(v.Peers, silent) {
 		return v
 	}
-	view := *v
-	view.Others, view.Peers = v.Others.Clone(), slices.DeleteFunc(slices.Clone(v.Peers), silent)
+	answering := *v
+	answering.Others = v.Others.Clone()
+	answering.Peers = slices.DeleteFunc(slices.Clone(v.Peers), silent)
 	for _, p := range v.Peers {
 		if silent(p) {
-			view.Parted[p.Device] = v.AskedAt
+			answering.Parted[p.Device] = v.AskedAt
 		}
 	}
-	if !hasLivePeer(&view) {
-		view.Links = nil
+	if !hasLivePeer(&answering) {
+		answering.Links = nil
 	}
-	return &view
+	return &answering
 }
 
 // firstRecentRecord returns this device's oldest record that is newer than both reachableFor and after.
@@ -124,6 +125,7 @@ func Connected(v *view.View, device record.Key) bool {
 	return slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live && p.Device == device })
 }
 
+// IsOtherPerson reports whether p is a live session with a device that is not the user's.
 func IsOtherPerson(v *view.View, p replica.Peer) bool {
 	return p.Live && !slices.Contains(v.Me.Devices, p.Device)
 }

@@ -11,9 +11,11 @@ import (
 	"coop/node/view"
 )
 
-const TaskAdmit view.TaskKind = "admit" // answer a join or recovery request
-
-const TaskProposeMembers view.TaskKind = "propose-members" // propose the guests as members
+// The kinds of tasks about admission.
+const (
+	TaskAdmit          view.TaskKind = "admit"           // answer a join or recovery request
+	TaskProposeMembers view.TaskKind = "propose-members" // propose the guests as members
+)
 
 // AdmissionSubject is the [view.Subject] of joining and leaving.
 var AdmissionSubject = view.Subject{
@@ -82,15 +84,15 @@ const maxForwarded = 10
 // Forwarded returns up to ten join requests that other members forwarded to the sponsors, taking each of those
 // members in turn. It leaves out requests that the user refused or that were also made directly at this node.
 func Forwarded(v *view.View) (all []member.Carried) {
-	for _, w := range v.State.People.Carried.All() {
+	for _, carried := range v.State.People.Carried.All() {
 		direct := slices.ContainsFunc(v.Joins, func(c view.PendingJoin) bool {
-			return c.Request.Device == w.Request.Device
+			return c.Request.Device == carried.Request.Device
 		})
-		if !direct && (v.Refused == nil || !v.Refused(w.Request)) {
-			all = append(all, w)
+		if !direct && (v.Refused == nil || !v.Refused(carried.Request)) {
+			all = append(all, carried)
 		}
 	}
-	all = view.Interleave(all, func(w member.Carried) record.ID { return w.By })
+	all = view.Interleave(all, func(carried member.Carried) record.ID { return carried.By })
 	return all[:min(len(all), maxForwarded)]
 }
 

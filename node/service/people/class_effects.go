@@ -59,46 +59,64 @@ const (
 )
 
 func classTermFields() []command.Field {
-	return []command.Field{
-		command.BodyField(command.FormField{Name: "name", Input: command.InputLine,
-			Label: reason.New("form/class-name")}, ",CLASS",
-			func(_ *command.Author, typed string, _ command.Values, c *member.Class) error {
-				c.Name = text.Line(typed)
-				return member.CheckGroupName(c.Name)
-			}),
-		command.Offering(func(*view.View) []command.Choice {
-			return []command.Choice{
-				{Value: Voting, Label: reason.New("form/class-voting")},
-				{Value: NonVoting, Label: reason.New("form/class-non-voting")},
+	return []command.Field{classNameField(), classVoteField(), classDuesField(), classLimitField()}
+}
+
+func classNameField() command.Field {
+	form := command.FormField{Name: "name", Input: command.InputLine, Label: reason.New("form/class-name")}
+	return command.BodyField(form, ",CLASS",
+		func(_ *command.Author, typed string, _ command.Values, c *member.Class) error {
+			c.Name = text.Line(typed)
+			return member.CheckGroupName(c.Name)
+		})
+}
+
+func classVoteField() command.Field {
+	form := command.FormField{Name: "vote", Input: command.InputOne, Label: reason.New("form/class-vote")}
+	f := command.BodyField(form, ",VOTE",
+		func(_ *command.Author, typed string, _ command.Values, c *member.Class) error {
+			if c.NoVote = typed == NonVoting; !c.NoVote && typed != Voting {
+				return reason.New("class/vote", typed)
 			}
-		}, command.BodyField(command.FormField{Name: "vote", Input: command.InputOne,
-			Label: reason.New("form/class-vote")}, ",VOTE",
-			func(_ *command.Author, typed string, _ command.Values, c *member.Class) error {
-				if c.NoVote = typed == NonVoting; !c.NoVote && typed != Voting {
-					return reason.New("class/vote", typed)
-				}
-				return nil
-			})),
-		command.ScannedBy(scanDues, command.BodyField(
-			command.FormField{Name: "dues", Input: command.InputAmount, Optional: true,
-				Label: reason.New("form/class-dues")}, "[,DUES",
-			func(a *command.Author, typed string, v command.Values, c *member.Class) (err error) {
-				if c.OwnDues = typed != ""; c.OwnDues {
-					c.Dues, err = readClassAmount(a, typed, v, c)
-				}
-				return err
-			})),
-		command.ScannedBy(command.ScanOptionalRest, command.BodyField(
-			command.FormField{
-				Name: "limit", Input: command.InputLine, Optional: true, Label: reason.New("form/class-limit"),
-			},
-			"[,LIMIT]]", func(a *command.Author, typed string, v command.Values, c *member.Class) (err error) {
-				if c.OwnLimit = typed != ""; c.OwnLimit {
-					c.Limit, err = readClassAmount(a, typed, v, c)
-				}
-				return err
-			})),
+			return nil
+		})
+	f.Choices = func(*view.View) []command.Choice {
+		return []command.Choice{
+			{Value: Voting, Label: reason.New("form/class-voting")},
+			{Value: NonVoting, Label: reason.New("form/class-non-voting")},
+		}
 	}
+	return f
+}
+
+func classDuesField() command.Field {
+	form := command.FormField{
+		Name: "dues", Input: command.InputAmount, Optional: true, Label: reason.New("form/class-dues"),
+	}
+	f := command.BodyField(form, "[,DUES",
+		func(a *command.Author, typed string, v command.Values, c *member.Class) (err error) {
+			if c.OwnDues = typed != ""; c.OwnDues {
+				c.Dues, err = readClassAmount(a, typed, v, c)
+			}
+			return err
+		})
+	f.Scan = scanDues
+	return f
+}
+
+func classLimitField() command.Field {
+	form := command.FormField{
+		Name: "limit", Input: command.InputLine, Optional: true, Label: reason.New("form/class-limit"),
+	}
+	f := command.BodyField(form, "[,LIMIT]]",
+		func(a *command.Author, typed string, v command.Values, c *member.Class) (err error) {
+			if c.OwnLimit = typed != ""; c.OwnLimit {
+				c.Limit, err = readClassAmount(a, typed, v, c)
+			}
+			return err
+		})
+	f.Scan = command.ScanOptionalRest
+	return f
 }
 
 // readClassAmount reads one of c's amounts. The first one sets its unit.

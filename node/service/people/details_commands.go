@@ -79,6 +79,7 @@ func eraseDetails(a *command.Author, person record.ID) []command.Unsigned {
 	return command.FieldRecord(coop.KindDetails, coop.DetailsBody{Person: person})
 }
 
+// ReplaceDetails returns the records that seal p as a person's private details. If p is empty, they erase those.
 func ReplaceDetails(a *command.Author, person record.ID, p PrivateDetails) ([]command.Unsigned, error) {
 	if p = p.Tidy(); p == (PrivateDetails{}) {
 		return eraseDetails(a, person), nil

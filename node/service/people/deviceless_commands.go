@@ -47,7 +47,7 @@ func (cmd ProposeWithoutDevice) Records(a *command.Author) (_ []command.Unsigned
 	return decide.ProposeEach(a, title, [][]proposal.Effect{{proposal.NewEffect(proposal.EffectDeviceless, b)}})
 }
 
-// Titled returns w with a title of a heading and as many of the names as fit.
+// Titled returns cmd with a title of a heading and as many of the names as fit.
 func (cmd ProposeWithoutDevice) Titled(heading string) ProposeWithoutDevice {
 	cmd.Title = text.Begin(heading+": "+strings.Join(cmd.Names, ", "), proposal.MaxTitleLen-1)
 	return cmd

@@ -115,7 +115,7 @@ func (cmd AddHelper) Records(a *command.Author) ([]command.Unsigned, error) {
 	return command.FieldRecord(member.KindAuthorize, member.AuthorizeBody{Owner: owner.ID, Terms: t}), err
 }
 
-// Invitation returns the statement that issues code, and gives these powers to whoever joins with it.
+// Invitation returns the record that issues code, and gives these powers to whoever joins with it.
 func (p Powers) Invitation(a *command.Author, code member.Invite) ([]command.Unsigned, error) {
 	t, err := p.terms(a, member.HelperTerms{Invite: code.Key().Public()}, false)
 	b := member.AuthorizeBody{Owner: a.Me.ID, Terms: t, Expires: code.Expires}

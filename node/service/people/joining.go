@@ -85,8 +85,8 @@ func agreementTasks(v *view.View) (list view.TaskList) {
 	if v.State.People.MustAgree(v.Me.ID) && v.Me.MayWrite(member.KindAgree) == nil {
 		current, _ := v.State.People.CurrentAgreement()
 		list.Add(view.Task{
-			What: reason.New("task/agreement", current.Title), Dismiss: view.DismissKey(TaskAgreement,
-				current.Decision),
+			What:    reason.New("task/agreement", current.Title),
+			Dismiss: view.DismissKey(TaskAgreement, current.Decision),
 		})
 	}
 	return list

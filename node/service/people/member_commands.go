@@ -38,7 +38,7 @@ func (cmd Admit) Records(a *command.Author) ([]command.Unsigned, error) {
 	return withLink(a, s, request), nil
 }
 
-// findJoinRequest returns the join request that w.Who identifies. A verification code is
+// findJoinRequest returns the join request that cmd.Who identifies. A verification code is
 // matched only against requests received directly, and is never taken for a name. A
 // name that several requests share is ambiguous even if only one of them could be
 // approved.
@@ -47,9 +47,8 @@ func (cmd Admit) findJoinRequest(a *command.Author) (member.JoinRequest, error) 
 		c, err := a.FindPendingJoin(cmd.Who)
 		return c.Request, err
 	}
-	return view.FindJoinRequest(cmd.Who, PendingJoinRequests(a), func(c member.JoinRequest) member.JoinRequest {
-		return c
-	})
+	itself := func(c member.JoinRequest) member.JoinRequest { return c }
+	return view.FindJoinRequest(cmd.Who, PendingJoinRequests(a), itself)
 }
 
 // PendingJoinRequests returns one join request per device, whether received directly or
@@ -59,17 +58,18 @@ func PendingJoinRequests(a *command.Author) (all []member.JoinRequest) {
 	for _, c := range a.PendingJoins() {
 		all = append(all, c.Request)
 	}
-	for _, w := range a.State.People.Carried.All() {
-		i := slices.IndexFunc(all, func(c member.JoinRequest) bool { return c.Device == w.Request.Device })
+	for _, carried := range a.State.People.Carried.All() {
+		i := slices.IndexFunc(all, func(c member.JoinRequest) bool { return c.Device == carried.Request.Device })
 		if i < 0 {
-			all = append(all, w.Request)
+			all = append(all, carried.Request)
 		} else if a.CheckRecord(Admission(a, all[i])) != nil {
-			all[i] = w.Request
+			all[i] = carried.Request
 		}
 	}
 	return all
 }
 
+// Admission returns the record that approves a join request. The author must have this device's key.
 func Admission(a *command.Author, c member.JoinRequest) command.Unsigned {
 	return command.Unsigned{Kind: member.KindAdmit, Body: member.Admit(c, a.Key)}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/invoice"
@@ -61,7 +62,7 @@ type RecordTaxReturn struct {
 	Book bool `json:"book,omitempty"`
 }
 
-// Doubts says what the return would count twice or never. It has none if w is invalid.
+// Doubts says what the return would count twice or never. It has none if cmd is invalid.
 func (cmd RecordTaxReturn) Doubts(v *view.View) []*reason.Reason {
 	days, err := cmd.days(v)
 	if err != nil {
@@ -71,7 +72,7 @@ func (cmd RecordTaxReturn) Doubts(v *view.View) []*reason.Reason {
 }
 
 func (cmd RecordTaxReturn) days(v *view.View) (invoice.ReturnDays, error) {
-	days, err := readReturnDays((&command.Author{View: v}), cmd.From, cmd.Until, cmd.Unit)
+	days, err := readReturnDays(v.State, cmd.From, cmd.Until, cmd.Unit)
 	switch {
 	case err != nil:
 	case cmd.Basis == "":
@@ -140,13 +141,13 @@ func (cmd WithdrawTaxReturn) Records(a *command.Author) ([]command.Unsigned, err
 	return command.FieldRecord(invoice.KindWithdrawReturn, invoice.WithdrawReturnBody{Return: r.ID}), nil
 }
 
-func readReturnDays(a *command.Author, from, until, unit string) (invoice.ReturnDays, error) {
-	if a.State.Invoices.Tax().From == 0 {
+func readReturnDays(s *coop.State, from, until, unit string) (invoice.ReturnDays, error) {
+	if s.Invoices.Tax().From == 0 {
 		return invoice.ReturnDays{}, reason.New("tax/not-started")
 	}
 	first, wrongFrom := parse.Day(from)
 	last, wrongUntil := parse.Day(until)
-	unit, wrongUnit := FindTaxUnit(a.State, unit)
+	unit, wrongUnit := FindTaxUnit(s, unit)
 	days := invoice.ReturnDays{Unit: unit, First: bank.DayOf(first), Last: bank.DayOf(last)}
 	if err := cmp.Or(wrongFrom, wrongUntil, wrongUnit); err != nil {
 		return days, err

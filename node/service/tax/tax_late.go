@@ -111,9 +111,9 @@ func waitingTax(v *view.View, r *record.Record) (unit string, day bank.Day) {
 		if record.UnmarshalFields(r.Body, &b, member.Rules) != nil {
 			return "", 0
 		}
-		v, _ := s.Invoices.Invoices.Get(cmp.Or(b.Invoice, r.ID))
-		if len(b.Taxes) > 0 && s.Allowances.Held(v.ID, v.Supplier) != 0 {
-			return v.Unit, v.Day
+		inv, _ := s.Invoices.Invoices.Get(cmp.Or(b.Invoice, r.ID))
+		if len(b.Taxes) > 0 && s.Allowances.Held(inv.ID, inv.Supplier) != 0 {
+			return inv.Unit, inv.Day
 		}
 	case bank.KindEntry:
 		e, _ := s.Bank.Entries.Get(r.ID)

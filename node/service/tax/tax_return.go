@@ -27,12 +27,12 @@ type TaxBooks struct {
 
 // NewTaxBooks returns the tax books of a unit. They must be used with only one state.
 func NewTaxBooks(v *view.View, unit string) TaxBooks {
-	type payments struct {
+	type paidDays struct {
 		byDay   map[bank.Day]int64
 		assumed bank.Day
 	}
 	var owed debts.OwedCache
-	known := map[record.ID]payments{} // each return by day of payment asks for every invoice
+	known := map[record.ID]paidDays{} // each return by day of payment asks for every invoice
 	paid := func(inv invoice.Invoice) (map[bank.Day]int64, bank.Day) {
 		p, ok := known[inv.ID]
 		if !ok {
@@ -191,8 +191,8 @@ func (t TaxBooks) Covering(day bank.Day) (invoice.Return, bool) {
 
 // FindTaxUnit returns the code of a typed unit. The default is that of the first bank account, or else the first unit.
 func FindTaxUnit(s *coop.State, typed string) (string, error) {
-	if accounts := accounts.BankAccounts(s); typed == "" && len(accounts) > 0 {
-		typed = accounts[0].Unit
+	if all := accounts.BankAccounts(s); typed == "" && len(all) > 0 {
+		typed = all[0].Unit
 	}
 	unit, err := view.FindUnit(s, cmp.Or(typed, view.Units(s)[0]))
 	return unit.Code, err

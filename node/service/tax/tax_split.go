@@ -139,8 +139,8 @@ func BearsTax(a *command.Author, p category.Part) bool {
 // withRates is like [WithTax], but some categories have rates of their own. If no part [BearsTax], the
 // usual rate is meant for them anyway.
 func withRates(a *command.Author, split category.Split, own map[category.Code]int64, usual int64) (all category.Split) {
-	byRate, forAll := map[int64]category.Split{},
-		!slices.ContainsFunc(split, func(p category.Part) bool { return BearsTax(a, p) })
+	byRate := map[int64]category.Split{}
+	forAll := !slices.ContainsFunc(split, func(p category.Part) bool { return BearsTax(a, p) })
 	for _, p := range split {
 		rate, ok := own[p.Category]
 		if !ok && ((forAll && p.Amount >= 0) || usual <= 0 || BearsTax(a, p)) {

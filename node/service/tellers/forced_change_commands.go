@@ -14,11 +14,11 @@ import (
 )
 
 // forcedChangeMagic is the first line of the file that members pass around to collect
-// signatures for a re-seating.
+// signatures for a forced change.
 const forcedChangeMagic = "coop/1 reseat\n"
 
-// ForcedChangeProgress is the progress of a re-seating: a forced change of the tellers (validators)
-// that members sign when the current tellers are unreachable.
+// ForcedChangeProgress is the progress of a forced change of the tellers, which members sign when the current tellers
+// are unreachable.
 type ForcedChangeProgress struct {
 	File    []byte       // the file to pass to the next signer
 	Tellers []record.Key // the devices of the new tellers
@@ -28,7 +28,7 @@ type ForcedChangeProgress struct {
 	ID      record.ID    // the id of the record, or zero until enough have signed
 }
 
-// ForcedChangeStep is a command that starts, signs or inspects a re-seating.
+// ForcedChangeStep is a command that starts, signs or inspects a forced change.
 type ForcedChangeStep interface {
 	Terms(*command.Author) (member.ForcedChange, error)
 	Signs() (sign, again bool) // again: even if this node has signed a different one
@@ -45,7 +45,7 @@ type ReplaceTellers struct {
 	Words string `json:"words,omitempty"`
 }
 
-// Terms returns the re-seating to sign.
+// Terms returns the forced change to sign.
 func (cmd ReplaceTellers) Terms(a *command.Author) (member.ForcedChange, error) {
 	if !cmd.Force && peers.Reachable(a.View) {
 		return member.ForcedChange{}, reason.New("reseat/not-needed")
@@ -69,7 +69,7 @@ func findReplacement(a *command.Author, m member.Member) (record.Key, error) {
 	return key, err
 }
 
-// Signs reports that starting a re-seating always signs it.
+// Signs reports that starting a forced change always signs it.
 func (cmd ReplaceTellers) Signs() (sign, again bool) { return true, cmd.Again }
 
 // SignForcedChange adds this member's signature to a forced change of the tellers. The record
@@ -85,7 +85,7 @@ type SignForcedChange struct {
 	Words string `json:"words,omitempty"`
 }
 
-// Terms returns the re-seating in w.File.
+// Terms returns the forced change in cmd.File.
 func (cmd SignForcedChange) Terms(*command.Author) (r member.ForcedChange, err error) {
 	body, ok := bytes.CutPrefix(cmd.File, []byte(forcedChangeMagic))
 	if ok {
@@ -99,7 +99,7 @@ func (cmd SignForcedChange) Terms(*command.Author) (r member.ForcedChange, err e
 	return r, nil
 }
 
-// Signs reports that the command signs unless w.Look is set.
+// Signs reports that the command signs unless cmd.Look is set.
 func (cmd SignForcedChange) Signs() (sign, again bool) { return !cmd.Look, cmd.Again }
 
 // CheckForcedChange returns an error if r should not be signed, because by this node's state
@@ -125,7 +125,7 @@ func CheckForcedChange(a *command.Author, r member.ForcedChange) error {
 	return s.Committed.People.CheckTellers(r.Tellers)
 }
 
-// ForcedChangeKey returns the key with which this computer signs a re-seating. That is its
+// ForcedChangeKey returns the key with which this computer signs a forced change. That is its
 // device key, or the root key if the computer was added after the log stopped being
 // committed.
 func ForcedChangeKey(a *command.Author) (*record.Private, error) {

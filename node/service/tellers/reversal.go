@@ -22,7 +22,7 @@ const maxReverted = 500
 // Fate says what has become of an item of a [view.Reversal]. The values appear in the JSON API.
 type Fate string
 
-// The fates.
+// The values of a [Fate].
 const (
 	FateConfirmed Fate = "confirmed" // it was confirmed again with the same outcome
 	fatePending   Fate = "pending"   // it waits for the tellers, an answer or votes
@@ -51,8 +51,9 @@ func NoteReversal(v *view.View, lost *coop.Reversal) (view.Reversal, bool) {
 	if r.Count == 0 {
 		return r, len(r.Undone) > 0
 	}
-	r.Payments, r.Decisions, r.Invoices = revertedPayments(v, lost), revertedDecisions(v, lost),
-		revertedInvoices(v, lost)
+	r.Payments = revertedPayments(v, lost)
+	r.Decisions = revertedDecisions(v, lost)
+	r.Invoices = revertedInvoices(v, lost)
 	others := slices.DeleteFunc(slices.Clone(lost.Acts), func(id record.ID) bool {
 		return slices.ContainsFunc(r.Payments, func(p view.RevertedPayment) bool { return p.ID == id })
 	})
@@ -135,6 +136,7 @@ func CurrentReversals(v *view.View) (all []view.Reversal) {
 	return all
 }
 
+// RecentReversals returns those of [CurrentReversals] that are no older than [peers.ReversalTasksFor].
 func RecentReversals(v *view.View) []view.Reversal {
 	return slices.DeleteFunc(CurrentReversals(v), func(r view.Reversal) bool {
 		return v.Now.Sub(time.UnixMilli(r.Time)) > peers.ReversalTasksFor

@@ -36,7 +36,7 @@ func AdvisedReplacement(v *view.View) []record.Key {
 	return suggestReplacement(v, peers.UnreachableTellers(v))
 }
 
-// ReplacementAdvice says how to go on in that case.
+// ReplacementAdvice says how to go on if the tellers that are unreachable now are lost.
 func ReplacementAdvice(v *view.View) *reason.Reason {
 	return replaceTellers(v, peers.UnreachableTellers(v))
 }

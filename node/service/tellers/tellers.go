@@ -57,17 +57,17 @@ func WaitsFor(v *view.View, id record.ID) *reason.Reason {
 	if v.Coop.Frozen() != nil {
 		return reason.New("bug/waits")
 	}
-	w := v.Coop.Log().Status(ref)
-	needs := w.Needs
+	status := v.Coop.Log().Status(ref)
+	needs := status.Needs
 	var others []*reason.Reason
 	for _, t := range Tellers(v) {
 		if t.Here {
 			needs--
 			continue
 		}
-		others = append(others, t.describe(slices.Contains(w.SeenBy, t.Device.Key)))
+		others = append(others, t.describe(slices.Contains(status.SeenBy, t.Device.Key)))
 	}
-	waits := wording.WaitsFor(needs, w.Of, others)
+	waits := wording.WaitsFor(needs, status.Of, others)
 	if v.State.Deferred.Has(id) {
 		return reason.New("waits/deferred", waits)
 	}
@@ -131,15 +131,15 @@ func Unsynced(v *view.View) *reason.Reason {
 
 // ForcedChanges returns the forced changes of tellers that took effect, each following the one that it replaced.
 func ForcedChanges(s *coop.State) []coop.ForcedChange {
-	var counts []coop.ForcedChange
+	var applied []coop.ForcedChange
 	var at record.ID
 	for {
 		i := slices.IndexFunc(s.ForcedChanges, func(r coop.ForcedChange) bool {
 			return r.Reason.Zero() && r.Replaces == at
 		})
 		if i < 0 {
-			return counts
+			return applied
 		}
-		counts, at = append(counts, s.ForcedChanges[i]), s.ForcedChanges[i].Record
+		applied, at = append(applied, s.ForcedChanges[i]), s.ForcedChanges[i].Record
 	}
 }
