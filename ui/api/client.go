@@ -106,6 +106,7 @@ func Direct(h http.Handler) *Client {
 // and streams its response through a pipe.
 type handlerTransport struct{ h http.Handler }
 
+// RoundTrip returns as soon as the handler has set its status. The body follows as the handler writes it.
 func (d handlerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	reader, writer := io.Pipe()
 	w := &pipeResponse{header: http.Header{}, body: writer, ready: make(chan int, 1)}

@@ -3,15 +3,15 @@ package api
 import (
 	"cmp"
 	"context"
+	"net/http"
 	"reflect"
 
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/command"
 	"coop/node/view"
 )
 
-// CommandSpec describes the endpoint of one command. See [allapi.Commands].
+// CommandSpec describes the endpoint of one command. See [DeclareCommand].
 type CommandSpec struct {
 	Name, Does string
 	Type       reflect.Type
@@ -27,39 +27,6 @@ func (c CommandSpec) PreparedBy(
 	c.prepare = prepare
 	return c
 }
-
-// A Catalog has what a server needs to know of all areas, apart from their routes.
-type Catalog struct {
-	Commands []CommandSpec
-
-	// DoubtsBefore returns the doubts about a command that only the state before it shows.
-	DoubtsBefore func(context.Context, *Server, command.Command) []*reason.Reason
-
-	// Warn completes the result of a command that succeeded.
-	Warn func(pr *Presenter, cmd command.Command, doubts []*reason.Reason, out *CommandResult)
-}
-
-type (
-	// CommandResult is the response to every command.
-	CommandResult struct {
-		ID        record.ID   `json:"id"`                // the record that carries out the command
-		IDs       []record.ID `json:"ids,omitempty"`     // all records that the command created
-		Committed bool        `json:"minuted"`           // whether it is already committed
-		Waits     *Localized  `json:"waits,omitempty"`   // what it waits for, if it is not committed
-		Payment   *Payment    `json:"payment,omitempty"` // the payment that it made or answered
-		// the person admitted; a returning member keeps their earlier identity
-		Admitted *Who `json:"admitted,omitempty"`
-		// set if a peer rejected this node, so the record may reach nobody
-		ShutOut *Localized `json:"shut_out,omitempty"`
-
-		// what is doubtful or unfinished although the command succeeded, such as a dividend above the surplus
-		Warnings []*Localized `json:"warnings,omitempty"`
-		// whether the period that it ended stays open until a second member ends it too
-		NeedsWitness bool `json:"needs_witness,omitempty"`
-		// how many of the records are private notes that go with the others
-		PrivateNotes int `json:"private_notes,omitempty"`
-	}
-)
 
 // commandNames has the name of each declared type of command, for clients.
 var commandNames = map[reflect.Type]string{}
@@ -87,6 +54,48 @@ func pathOf(cmd command.Command) string {
 	return Base + "do/" + name
 }
 
+// commandHandler serves a command and responds with a [CommandResult]. With ?try=1 it only
+// validates the command: nothing is signed, and success is an empty response.
+func (s *Server) commandHandler(spec CommandSpec) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		b, err := readBody(w, r)
+		if err != nil {
+			s.respond(w, nil, err)
+			return
+		}
+		cmd, err := spec.read(b)
+		if err == nil && spec.prepare != nil {
+			cmd, err = spec.prepare(r.Context(), s, cmd)
+		}
+		switch {
+		case err != nil:
+			s.respond(w, nil, err)
+		case r.URL.Query().Get("try") != "":
+			s.respond(w, CommandResult{}, s.Node.Try(r.Context(), cmd))
+		default:
+			out, err := s.do(r.Context(), cmd)
+			s.respond(w, out, err)
+		}
+	})
+}
+
+// do executes a command and describes the result in the same pass through the
+// node's event loop, so no other change can come between them.
+func (s *Server) do(ctx context.Context, cmd command.Command) (out CommandResult, err error) {
+	var said error
+	doubts := s.catalog.DoubtsBefore(ctx, s, cmd)
+	_, err = s.Node.Do(ctx, cmd, func(v *view.View, ids []record.ID, refused error) {
+		pr := s.PresenterOf(v)
+		if refused != nil {
+			said = pr.Error(refused)
+		} else {
+			out = pr.describeResult(ids)
+			s.catalog.Warn(pr, cmd, doubts, &out)
+		}
+	})
+	return out, cmp.Or(said, err)
+}
+
 // DoOrTry executes a command, or only checks it. If it is not refused, report gets the records that were signed.
 func (s *Server) DoOrTry(
 	ctx context.Context, cmd command.Command, dryRun bool, report func(*Presenter, []record.ID),
@@ -107,14 +116,4 @@ func (s *Server) DoOrTry(
 	}
 	_, err = s.Node.Do(ctx, cmd, done)
 	return cmp.Or(refusal, err)
-}
-
-// NotCredited returns the warning that an approved payment from the network was refused nevertheless, or nil.
-func (m CommandResult) NotCredited() *Localized {
-	for _, w := range m.Warnings {
-		if w.Code == "outside/not-credited" {
-			return w
-		}
-	}
-	return nil
 }

@@ -45,6 +45,24 @@ type (
 	}
 )
 
+type (
+	// CommentLinks holds what connects a comment to other comments and to people.
+	CommentLinks struct {
+		ReplyTo   *record.ID `json:"reply_to,omitempty"` // the comment that it answers
+		Answers   *Who       `json:"answers,omitempty"`  // that comment's author, unless it was erased
+		Mentions  []Who      `json:"mentions,omitempty"` // the text shows each as "@" and their current name
+		Reactions []Reaction `json:"reactions,omitempty"`
+	}
+
+	// Reaction is one emoji with the people who chose it.
+	Reaction struct {
+		Name  string `json:"name"` // agree, disagree, thanks, celebrate or unsure
+		Emoji string `json:"emoji"`
+		Who   []Who  `json:"who"`
+		Mine  bool   `json:"mine,omitempty"`
+	}
+)
+
 // MaxCommentsPerAuthor is how many of one person's latest comments are shown with their subject. More would bury the
 // comments of others.
 const MaxCommentsPerAuthor = 100
@@ -109,6 +127,7 @@ func ListComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err e
 	return out, nil
 }
 
+// GetComment returns one comment, with its text even if it is hidden.
 func GetComment(pr *Presenter, q IDRequest) (Comment, error) {
 	c, err := view.FindComment(pr.State, q.ID)
 	if err != nil {
@@ -135,24 +154,6 @@ func (pr *Presenter) comment(c listing.Comment) Comment {
 	out.Text, out.Links = view.ShowMentions(pr.State, out.Text, pr.Names.Name), commentLinks(pr, c)
 	return out
 }
-
-type (
-	// CommentLinks holds what connects a comment to other comments and to people.
-	CommentLinks struct {
-		ReplyTo   *record.ID `json:"reply_to,omitempty"` // the comment that it answers
-		Answers   *Who       `json:"answers,omitempty"`  // that comment's author, unless it was erased
-		Mentions  []Who      `json:"mentions,omitempty"` // the text shows each as "@" and their current name
-		Reactions []Reaction `json:"reactions,omitempty"`
-	}
-
-	// Reaction is one emoji with the people who chose it.
-	Reaction struct {
-		Name  string `json:"name"` // agree, disagree, thanks, celebrate or unsure
-		Emoji string `json:"emoji"`
-		Who   []Who  `json:"who"`
-		Mine  bool   `json:"mine,omitempty"`
-	}
-)
 
 // commentLinks returns the links of a comment, or nil if it has none.
 func commentLinks(pr *Presenter, c listing.Comment) *CommentLinks {

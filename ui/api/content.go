@@ -10,7 +10,50 @@ import (
 	"coop/crdt/record"
 )
 
-// Helpers for everything that members write: listings, comments, drafts and minutes.
+// This file presents what members write: listings, comments, drafts and minutes.
+
+type (
+	// Edit says who edited a document, and when.
+	Edit struct {
+		ID     record.ID  `json:"id"` // the record of the edit
+		Author *Who       `json:"author,omitempty"`
+		Device string     `json:"device"`
+		Time   *time.Time `json:"time,omitempty"` // by the author's clock
+	}
+
+	// Change is a field, a list item or a passage before and after an edit.
+	Change struct {
+		Field  string `json:"field"`
+		Was    string `json:"was,omitempty"`    // the old value; empty if there was none
+		Is     string `json:"is,omitempty"`     // the new value; empty if it was removed
+		Before string `json:"before,omitempty"` // in a text, the context before it, shortened with an ellipsis
+		After  string `json:"after,omitempty"`  // in a text, the context after it
+	}
+)
+
+type (
+	// Apart is a field or a passage with conflicting concurrent edits. Until it is edited again, a field shows one
+	// value and a text shows both.
+	Apart struct {
+		Field  string `json:"field"`
+		Values []Put  `json:"values"`
+	}
+
+	// Put is one of the conflicting values, with the edit that wrote it.
+	Put struct {
+		Value string `json:"value"` // empty if the edit cleared it
+		Edit
+	}
+
+	// Hidden says who hid a listing or a comment.
+	Hidden struct {
+		Here bool       `json:"here,omitempty"` // whether the user hid it on this computer
+		By   *Who       `json:"by,omitempty"`   // the moderator who hid it for everyone
+		Time *time.Time `json:"time,omitempty"` // when, by the moderator's clock
+		Act  *record.ID `json:"act,omitempty"`  // the moderator's record
+		Why  string     `json:"why,omitempty"`  // the moderator's reason
+	}
+)
 
 // ReadText returns a document's current text for display, and the conflicting edits in its text and fields.
 func (pr *Presenter) ReadText(doc record.ID) (text string, all []Apart) {
@@ -67,25 +110,6 @@ func (pr *Presenter) RecordTime(id record.ID) int64 {
 	return 0
 }
 
-type (
-	// Edit says who edited a document, and when.
-	Edit struct {
-		ID     record.ID  `json:"id"` // the record of the edit
-		Author *Who       `json:"author,omitempty"`
-		Device string     `json:"device"`
-		Time   *time.Time `json:"time,omitempty"` // by the author's clock
-	}
-
-	// Change is a field, a list item or a passage before and after an edit.
-	Change struct {
-		Field  string `json:"field"`
-		Was    string `json:"was,omitempty"`    // the old value; empty if there was none
-		Is     string `json:"is,omitempty"`     // the new value; empty if it was removed
-		Before string `json:"before,omitempty"` // in a text, the context before it, shortened with an ellipsis
-		After  string `json:"after,omitempty"`  // in a text, the context after it
-	}
-)
-
 // DescribeChanges converts differences for a response.
 func DescribeChanges(all []document.Difference) []Change {
 	out := make([]Change, len(all))
@@ -95,6 +119,7 @@ func DescribeChanges(all []document.Difference) []Change {
 	return out
 }
 
+// Edit says who signed an edit, on which device and when.
 func (pr *Presenter) Edit(ref history.Ref) Edit {
 	at := pr.Coop.History().At(ref)
 	out := Edit{ID: at.ID, Time: OptionalTime(at.Time)}

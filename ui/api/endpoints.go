@@ -45,35 +45,25 @@ func bindCall[Q, A any](f func(context.Context, *Server, Q) (A, error), r Route[
 	return serveCall(untyped(r), func(ctx context.Context, s *Server, q any) (any, error) { return f(ctx, s, *q.(*Q)) })
 }
 
-// DeclareStream declares an endpoint whose response has no end. See [serveStream].
+// DeclareStream declares an endpoint whose response has no end. f sends rows as they become available, and must return
+// when sending fails because the client has gone.
 func DeclareStream[Q, A any](f func(context.Context, *Server, Q, func([]A) error) error, r Stream[Q, A]) Stream[Q, A] {
-	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry {
-		return serveStream(s, r, func(ctx context.Context, q Q, send func([]A) error) error {
-			return f(ctx, s, q, send)
-		})
-	})
+	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry { return serveStream(s, r, f) })
 	return r
 }
 
-// DeclareDownload declares an endpoint whose response is a file. See [serveDownload].
+// DeclareDownload declares an endpoint whose response is a file. Before f writes, it must call its last argument with
+// the value for [RecordsHeader].
 func DeclareDownload[Q any](
 	f func(context.Context, *Server, Q, io.Writer, func(int)) error, r Download[Q],
 ) Download[Q] {
-	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry {
-		return serveDownload(s, r, func(ctx context.Context, q Q, to io.Writer, begin func(int)) error {
-			return f(ctx, s, q, to, begin)
-		})
-	})
+	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry { return serveDownload(s, r, f) })
 	return r
 }
 
 // DeclareUpload declares an endpoint whose request is a file.
 func DeclareUpload[Q, A any](f func(context.Context, *Server, Q, io.Reader) (A, error), r Upload[Q, A]) Upload[Q, A] {
-	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry {
-		return serveUpload(s, r, func(ctx context.Context, q Q, from io.Reader) (A, error) {
-			return f(ctx, s, q, from)
-		})
-	})
+	nodeEndpoints = append(nodeEndpoints, func(s *Server) handlerEntry { return serveUpload(s, r, f) })
 	return r
 }
 

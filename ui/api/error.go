@@ -49,7 +49,7 @@ var DefaultSpeaker = words.Speaker{Language: words.English}
 // AsError converts any error to an API error, in English.
 func AsError(err error) *Error { return ErrorIn(err, DefaultSpeaker) }
 
-// Error is like [AsError], with the view's language and the co-op's names and units.
+// Error is like [AsError], with the reader's language and the co-op's names and units.
 func (pr *Presenter) Error(err error) *Error { return ErrorIn(err, pr.Speaker) }
 
 // ErrorIn is like [AsError] with a given speaker. An error that wraps an [Error] yields that one.

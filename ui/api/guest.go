@@ -17,10 +17,6 @@ import (
 // accounts. No endpoint returns it.
 const MembersOnly = "guest/members-only"
 
-func KeepRows[T any](rows []T, wanted func(T) bool) []T {
-	return slices.DeleteFunc(rows, func(row T) bool { return !wanted(row) })
-}
-
 // SeesStoredPayment includes, for a member, the payments that they entered, have to countersign or have signed.
 func (pr *Presenter) SeesStoredPayment(id record.ID) bool {
 	p, _ := pr.State.Ledger.Payments.Get(id)
@@ -70,7 +66,7 @@ func (pr *Presenter) FindDocument(typed string) (record.ID, error) {
 	return id, err
 }
 
-// messageScreen returns the function that replaces the refusals whose figures d hides, or nil if it hides nothing.
+// messageScreen returns the function that replaces the refusals whose figures v hides, or nil if it hides nothing.
 // The rules that refuse know nothing of the reader, so every message about someone's balance needs a case here.
 func messageScreen(v *view.View) func(reason.Reason) reason.Reason {
 	if v.SeesAll() && v.Discretion() == "" {

@@ -65,8 +65,8 @@ func (s *Server) withIdempotencyKey(h http.Handler) http.Handler {
 		}
 		r.Body = io.NopCloser(releaseAtEOF(bytes.NewReader(body)))
 		call := sha256.Sum256([]byte(token + "\x00" + r.URL.Path))
-		cmd := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
-		ctx := idempotency.With(r.Context(), call, cmd)
+		content := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
+		ctx := idempotency.With(r.Context(), call, content)
 		idempotency.Salt(ctx, token)
 		idempotency.Redact(ctx, proposal.KindSecretBallot, hashWithoutMarks(body))
 		h.ServeHTTP(w, r.WithContext(ctx))
@@ -80,3 +80,6 @@ func hashWithoutMarks(body []byte) [32]byte {
 	_ = json.Unmarshal(body[:min(len(body), 64<<10)], &ballot)
 	return sha256.Sum256([]byte(ballot.Proposal + "\x00" + ballot.Grantor))
 }
+
+// releaseAtEOF returns a reader that drops r once it is read, so that a slow request does not keep its body in memory.
+func releaseAtEOF(r io.Reader) io.Reader { return io.MultiReader(r) }

@@ -21,7 +21,7 @@ type (
 	Cause struct {
 		Label string     `json:"label"`           // the type of payment, such as "order/charge"
 		What  *Localized `json:"what,omitempty"`  // what it is for
-		About *Item      `json:"about,omitempty"` // the deal, order or other thing that caused it
+		About *Item      `json:"about,omitempty"` // the deal, order or other item that caused it
 
 		// the names of what the user got, if it is their charge for an order
 		Goods *[]string `json:"goods,omitempty"`
@@ -40,15 +40,7 @@ func (c Cause) Bought() string {
 	return strings.Join(*c.Goods, ", ")
 }
 
-// OptionalList returns a list for a struct that a release made comparable, and so cannot hold a slice.
-func OptionalList[T any](all []T) *[]T {
-	if len(all) == 0 {
-		return nil
-	}
-	return &all
-}
-
-// Item returns a reference to the thing id, or nil if there is none.
+// Item returns a reference to the item id, or nil if there is none.
 func (pr *Presenter) Item(id record.ID) *Item {
 	if t, ok := pr.Identify(id); ok {
 		return new(Item(t))
@@ -74,4 +66,20 @@ func (pr *Presenter) Cause(p ledger.Payment) *Cause {
 		}
 	}
 	return &Cause{Label: label, What: said, About: pr.Item(p.For), Goods: OptionalList(orders.GoodsPaidFor(pr.View, p))}
+}
+
+// Decision refers to the proposal that made a change.
+type Decision struct {
+	ID    record.ID  `json:"id"`
+	Title string     `json:"title"`
+	Waits *Localized `json:"waits,omitempty"` // what its confirmation is waiting for
+}
+
+// Decision returns a reference to the proposal id, or nil if there is none.
+func (pr *Presenter) Decision(id record.ID) *Decision {
+	p, ok := pr.State.Proposals.Proposals.Get(id)
+	if !ok {
+		return nil
+	}
+	return &Decision{ID: id, Title: pr.ItemTitle(p), Waits: pr.PendingReason(p.Decided)}
 }

@@ -1,6 +1,9 @@
 package api
 
-import "iter"
+import (
+	"iter"
+	"slices"
+)
 
 // ConvertAll converts each item. The result is never nil, so that JSON shows an empty list.
 func ConvertAll[T, A any](items []T, show func(T) A) []A {
@@ -26,10 +29,23 @@ func Filter[T any](items iter.Seq[T], keep func(T) bool) iter.Seq[T] {
 	}
 }
 
+// KeepRows removes the rows that are not wanted. It reuses the storage of rows.
+func KeepRows[T any](rows []T, wanted func(T) bool) []T {
+	return slices.DeleteFunc(rows, func(row T) bool { return !wanted(row) })
+}
+
 // NonNil replaces a nil slice with an empty one, so that JSON has [] and not null.
 func NonNil[T any](l []T) []T {
 	if l == nil {
 		return []T{}
 	}
 	return l
+}
+
+// OptionalList returns a list for a struct that a release made comparable, and so cannot hold a slice.
+func OptionalList[T any](all []T) *[]T {
+	if len(all) == 0 {
+		return nil
+	}
+	return &all
 }

@@ -1,9 +1,6 @@
 package api
 
-import (
-	"io"
-	"sync"
-)
+import "sync"
 
 // The garbage collector lets the heap grow to twice what is in use. That is too much while a large file, its entries
 // and the response are all held at once.
@@ -18,6 +15,3 @@ var SoftLimit struct {
 	sync.Mutex
 	Holders int
 }
-
-// releaseAtEOF returns a reader that drops r once it is read, so that a slow request does not keep its body in memory.
-func releaseAtEOF(r io.Reader) io.Reader { return io.MultiReader(r) }

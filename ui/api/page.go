@@ -20,6 +20,7 @@ type Page struct {
 // PageMost is the largest page size.
 const PageMost = 1000
 
+// DefaultPageSize is the page size of a request that sets no limit.
 const DefaultPageSize = 100
 
 // PageSize applies the default and the maximum to a requested page size.
@@ -45,7 +46,7 @@ type Pager[T any] struct {
 	After *T // the last row of the previous page, or nil
 	Cmp   func(a, b T) int
 	Rows  []T
-	full  bool // whether the first size+1 rows are sorted, so that larger rows can be skipped
+	full  bool // whether the first Size+1 rows are sorted, so that larger rows can be skipped
 }
 
 // NewPager returns a pager for q. The function find resolves the cursor to its row.
@@ -60,11 +61,12 @@ func NewPager[T any](q Page, order func(a, b T) int, find func(typed string) (T,
 	return p, err
 }
 
-// FindIn binds a lookup to the state of a view, for [NewPager].
+// FindIn binds a lookup to the state that pr shows, for [NewPager].
 func FindIn[T any](pr *Presenter, find func(*coop.State, string) (T, error)) func(string) (T, error) {
 	return func(typed string) (T, error) { return find(pr.State, typed) }
 }
 
+// Offer considers a row for the page.
 func (p *Pager[T]) Offer(row T) {
 	if p.After != nil && p.Cmp(row, *p.After) <= 0 {
 		return
@@ -158,7 +160,7 @@ func mergePages(q, all any, ask func() (any, error)) error {
 	}
 }
 
-// Whole returns all pages of a list from a view. See [Whole], which it does not call, because that would be
+// Whole returns all pages of a list, without HTTP. See [Whole], which it does not call, because that would be
 // compiled again for every route.
 //
 //go:noinline

@@ -61,6 +61,27 @@ type Payment struct {
 	Delivery Delivery `json:"delivery,omitzero"`
 }
 
+// Date returns the local time to show for p: noon of the day that it states, or else its time.
+func (p Payment) Date() time.Time { return Movement{Day: p.Day, Time: p.Time}.Date() }
+
+// CountsOn returns [Payment.Counts] as a local time.
+func (p Payment) CountsOn() time.Time { return Movement{Day: p.Counts}.Date() }
+
+// Cells implements [Row].
+func (p Payment) Cells() []Cell {
+	if p.Asked { // a paid request would be counted twice in a sum
+		return nil
+	}
+	return []Cell{
+		TimeColumn.With(p.Time), ForPrograms("from", p.From), ForPrograms("to", p.To), AmountColumn.With(p.Amount),
+		UnitColumn.With(p.Unit), NoteColumn.With(p.Note), ForPrograms("status", p.Status),
+		ForPrograms("final", p.Committed), IDColumn.With(p.ID), ForPrograms("from_id", p.From.ID),
+		ForPrograms("to_id", p.To.ID), ForPrograms("day", p.Date().Format(time.DateOnly)),
+		ForPrograms("helper", p.Acted.HelperName()),
+	}
+}
+
+// Payment converts a payment or a payment request for a response.
 func (pr *Presenter) Payment(p ledger.Payment) Payment {
 	out := Payment{
 		ID: p.ID, Asked: p.Asked, From: pr.Who(p.From), To: pr.Who(p.To), Amount: pr.FormatAmount(p.Amount, p.Unit),
@@ -96,26 +117,28 @@ func (pr *Presenter) Payment(p ledger.Payment) Payment {
 	return out
 }
 
-// LevyCharge is a trade levy on one payment, which the payer pays on top.
-type LevyCharge struct {
-	Name   string `json:"name"`
-	Amount string `json:"amount"`
-	To     Who    `json:"to"`
+// StatedDay returns the day that a payment, an imported balance or a correction states, or "".
+func StatedDay(pr *Presenter, p ledger.Payment) string {
+	day := pr.State.Ledger.StatedDay(p)
+	if label, _ := pr.State.Ledger.Labels.Get(p.ID); label == period.LabelOpening || label == period.LabelAdjustment {
+		day = pr.State.Ledger.DayOf(p.ID)
+	}
+	if day != 0 {
+		return bank.Day(day).String()
+	}
+	return ""
 }
 
-func LevyCharges(pr *Presenter, charges ledger.Charges, unit string) (all []LevyCharge) {
-	for _, c := range charges {
-		all = append(all, LevyCharge{Name: string(c.Levy), Amount: pr.FormatAmount(c.Amount, unit), To: pr.Who(c.To)})
+// payerAbsence returns [Payment.PayerAbsent] for a request.
+func payerAbsence(pr *Presenter, p ledger.Payment) string {
+	switch payer, _ := pr.State.People.Members.Get(p.From); {
+	case pr.State.Ledger.StatedDay(p) == 0 && !(payer.Gone() && pr.State.Ledger.IsFund(pr.State.People, p.To)):
+	case p.Status == ledger.StatusPending && payer.WithoutDevice():
+		return "no-device"
+	case p.Status == ledger.StatusDeclined && payer.Gone() && books.CorrectionOf(pr.View, p) == record.ID{}:
+		return "gone"
 	}
-	return all
-}
-
-// paymentLevies returns the trade levies on a payment, or those that paying an open request would cost.
-func paymentLevies(pr *Presenter, p ledger.Payment) []LevyCharge {
-	if p.Asked && p.Status == ledger.StatusPending {
-		return LevyCharges(pr, pr.State.Ledger.TradeCharges(pr.State.People, p), p.Unit)
-	}
-	return LevyCharges(pr, pr.State.Ledger.ChargesOn(p.ID), p.Unit)
+	return ""
 }
 
 // payeeAddress returns the address of the payee of a payment to another co-op, or "".
@@ -148,6 +171,29 @@ func (out *Payment) AddReturns(pr *Presenter, p ledger.Payment) {
 	}
 }
 
+// LevyCharge is a trade levy on one payment, which the payer pays on top.
+type LevyCharge struct {
+	Name   string `json:"name"`
+	Amount string `json:"amount"`
+	To     Who    `json:"to"`
+}
+
+// LevyCharges converts the trade levies on a payment in a unit for a response.
+func LevyCharges(pr *Presenter, charges ledger.Charges, unit string) (all []LevyCharge) {
+	for _, c := range charges {
+		all = append(all, LevyCharge{Name: string(c.Levy), Amount: pr.FormatAmount(c.Amount, unit), To: pr.Who(c.To)})
+	}
+	return all
+}
+
+// paymentLevies returns the trade levies on a payment, or those that paying an open request would cost.
+func paymentLevies(pr *Presenter, p ledger.Payment) []LevyCharge {
+	if p.Asked && p.Status == ledger.StatusPending {
+		return LevyCharges(pr, pr.State.Ledger.TradeCharges(pr.State.People, p), p.Unit)
+	}
+	return LevyCharges(pr, pr.State.Ledger.ChargesOn(p.ID), p.Unit)
+}
+
 // Movement is the effect of one payment on an account.
 type Movement struct {
 	Number    int       `json:"number"` // its position among the account's movements, starting at 1
@@ -178,46 +224,3 @@ func (m Movement) Date() time.Time {
 	}
 	return m.Time.Local()
 }
-
-func (p Payment) Cells() []Cell {
-	if p.Asked { // a paid request would be counted twice in a sum
-		return nil
-	}
-	return []Cell{
-		TimeColumn.With(p.Time), ForPrograms("from", p.From), ForPrograms("to", p.To), AmountColumn.With(p.Amount),
-		UnitColumn.With(p.Unit), NoteColumn.With(p.Note), ForPrograms("status", p.Status),
-		ForPrograms("final", p.Committed), IDColumn.With(p.ID), ForPrograms("from_id", p.From.ID),
-		ForPrograms("to_id", p.To.ID), ForPrograms("day", p.Date().Format(time.DateOnly)),
-		ForPrograms("helper", p.Acted.HelperName()),
-	}
-}
-
-// StatedDay returns the day that a payment, an imported balance or a correction states, or "".
-func StatedDay(pr *Presenter, p ledger.Payment) string {
-	day := pr.State.Ledger.StatedDay(p)
-	if label, _ := pr.State.Ledger.Labels.Get(p.ID); label == period.LabelOpening || label == period.LabelAdjustment {
-		day = pr.State.Ledger.DayOf(p.ID)
-	}
-	if day != 0 {
-		return bank.Day(day).String()
-	}
-	return ""
-}
-
-// payerAbsence returns [Payment.PayerAbsent] for a request.
-func payerAbsence(pr *Presenter, p ledger.Payment) string {
-	switch payer, _ := pr.State.People.Members.Get(p.From); {
-	case pr.State.Ledger.StatedDay(p) == 0 && !(payer.Gone() && pr.State.Ledger.IsFund(pr.State.People, p.To)):
-	case p.Status == ledger.StatusPending && payer.WithoutDevice():
-		return "no-device"
-	case p.Status == ledger.StatusDeclined && payer.Gone() && books.CorrectionOf(pr.View, p) == record.ID{}:
-		return "gone"
-	}
-	return ""
-}
-
-// Date returns the local time to show for p: noon of the day that it states, or else its time.
-func (p Payment) Date() time.Time { return Movement{Day: p.Day, Time: p.Time}.Date() }
-
-// CountsOn returns [Payment.Counts] as a local time.
-func (p Payment) CountsOn() time.Time { return Movement{Day: p.Counts}.Date() }

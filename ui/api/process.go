@@ -1,14 +1,51 @@
 package api
 
 import (
-	"cmp"
 	"context"
-	"path/filepath"
-	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/view"
 )
+
+// Process holds the operations that the API needs from the process that runs
+// the node.
+type Process struct {
+	// Down asks the process to exit. It must not block.
+	Down func()
+	// Open returns a single-use address that opens the web UI, showing the
+	// invitation if one is given. It is nil if the process has no web UI.
+	Open func(invite string) string
+	// Remove asks the process to exit and then delete the data directory. It
+	// must not block.
+	Remove func()
+	// Examine returns why other computers cannot reach this node, or nil if they
+	// can. It is nil if nothing is known about the network.
+	Examine func(context.Context) *reason.Reason
+
+	// Relaying reports whether the node acts as a relay. It is nil if the process
+	// has no network.
+	Relaying func() bool
+	// SetRelay turns relaying on or off, now and after restarts. It is nil if the
+	// process has no network.
+	SetRelay func(on bool) error
+
+	// SharedFolder is nil if the process has no network, and on a phone.
+	SharedFolder SharedFolder
+
+	// Hosting is nil if the process has no network, and on a phone.
+	Hosting Hosting
+
+	// SyncNetwork does a delegate's work once. It is nil on a phone.
+	SyncNetwork func(context.Context) error
+	// ReadNetwork calls read for each data folder on this computer that has the network of a name and a member. It is
+	// nil on a phone.
+	ReadNetwork func(ctx context.Context, name string, member record.ID, read func(*view.View)) error
+
+	// ForPages makes messages leave out the figures that the user's pages hide.
+	// See [view.View.ForPages].
+	ForPages bool
+}
 
 // Hosting is how a [Process] reaches an always-on node over HTTPS.
 type Hosting interface {
@@ -20,105 +57,7 @@ type Hosting interface {
 	CompareApp(ctx context.Context, address string) error
 }
 
-// SharedFolder syncs a node through a shared folder.
-type SharedFolder interface {
-	// Choose sets the folder, now and for later starts. An empty path stops syncing through one.
-	Choose(path string) error
-	// Status returns the folder's path, and why it cannot be used at present. It does not block.
-	Status() (FolderResponse, error)
-}
-
-// The states of a shared folder.
-const (
-	FolderWriting = "writing" // something has yet to be read or written, so its drive must stay plugged in
-	FolderWritten = "written" // it has all of this computer's records, and they are flushed
-	FolderAbsent  = "absent"  // it is not there, as when its drive is unplugged
-	FolderFailed  = "failed"  // it is there, but this computer cannot write to it
-)
-
-// FolderResponse describes the shared folder as Coop last saw it.
-type FolderResponse struct {
-	Path       string     `json:"path"`              // empty if none is chosen
-	Saved      time.Time  `json:"saved,omitzero"`    // when this computer's file was written
-	Others     int        `json:"others"`            // the number of other sync files that could be read
-	Newest     time.Time  `json:"newest,omitzero"`   // when the latest of them was written
-	Unreadable int        `json:"unreadable"`        // the number of files that were saved for other devices
-	Problem    *Localized `json:"problem,omitempty"` // why the folder cannot be used at present
-
-	State   string        `json:"state,omitempty"`    // writing, written, absent or failed
-	Drive   bool          `json:"drive,omitempty"`    // whether the system says that it is on a removable drive
-	FoundAt string        `json:"found_at,omitempty"` // the path in use, if its drive is mounted elsewhere
-	Warning *Localized    `json:"warning,omitempty"`  // what goes wrong although the folder can be used
-	Files   *[]FolderFile `json:"files,omitempty"`    // the other sync files, if there are any
-}
-
-// FolderFile is a sync file that another computer has left in the shared folder.
-type FolderFile struct {
-	Name    string     `json:"name"`
-	From    *Seat      `json:"from,omitempty"`    // the computer after which it is named
-	Written time.Time  `json:"written,omitzero"`  // its time of modification
-	Problem *Localized `json:"problem,omitempty"` // why this computer could not use it in full
-}
-
-// Name returns the last element of the path in use.
-func (f *FolderResponse) Name() string { return filepath.Base(cmp.Or(f.FoundAt, f.Path)) }
-
-// OtherFiles returns the other sync files. The field is a pointer, because callers compare values of FolderResponse. f
-// may be nil.
-func (f *FolderResponse) OtherFiles() []FolderFile {
-	if f == nil || f.Files == nil {
-		return nil
-	}
-	return *f.Files
-}
-
-// Unusable returns the number of other sync files that have a problem.
-func (f *FolderResponse) Unusable() int { return len(f.OtherFiles()) - f.Others }
-
-// FileOf returns the file of a device, or nil. f may be nil.
-func (f *FolderResponse) FileOf(device record.Key) *FolderFile {
-	for _, file := range f.OtherFiles() {
-		if file.From != nil && file.From.Key == device {
-			return &file
-		}
-	}
-	return nil
-}
-
-func stop(_ context.Context, s *Server, _ Nothing) (Nothing, error) {
-	s.Process.Down()
-	return Nothing{}, nil
-}
-
-func alive(context.Context, *Server, Nothing) (Nothing, error) { return Nothing{}, nil }
-
-// checkUnlocked refuses a guarded request while the keys are locked.
-func (s *Server) checkUnlocked(guarded bool) error {
-	if !guarded {
-		return nil
-	}
-	return s.Node.KeyLock.Pass()
-}
-
-type (
-	// OpenRequest requests a link to the web UI.
-	OpenRequest struct {
-		Invite string `json:"invite,omitempty"` // an invitation code to show if there is no co-op yet
-	}
-
-	// OpenResponse holds a link to the web UI.
-	OpenResponse struct {
-		Address string `json:"address"` // valid once, for ten minutes
-	}
-)
-
-func openLink(_ context.Context, s *Server, q OpenRequest) (OpenResponse, error) {
-	if s.Process.Open == nil {
-		return OpenResponse{}, reason.New("window/none")
-	}
-	return OpenResponse{s.Process.Open(q.Invite)}, nil
-}
-
+// The endpoints that also work without a node. See [Begin].
 var (
 	OpenRoute = declareProcessCall(openLink, Route[OpenRequest, OpenResponse]{
 		Path: "open", Acts: true,
@@ -133,3 +72,29 @@ var (
 		Does: "check that the process is running",
 	})
 )
+
+type (
+	// OpenRequest requests a link to the web UI.
+	OpenRequest struct {
+		Invite string `json:"invite,omitempty"` // an invitation code to show if there is no co-op yet
+	}
+
+	// OpenResponse holds a link to the web UI.
+	OpenResponse struct {
+		Address string `json:"address"` // valid once, for ten minutes
+	}
+)
+
+func stop(_ context.Context, s *Server, _ Nothing) (Nothing, error) {
+	s.Process.Down()
+	return Nothing{}, nil
+}
+
+func alive(context.Context, *Server, Nothing) (Nothing, error) { return Nothing{}, nil }
+
+func openLink(_ context.Context, s *Server, q OpenRequest) (OpenResponse, error) {
+	if s.Process.Open == nil {
+		return OpenResponse{}, reason.New("window/none")
+	}
+	return OpenResponse{s.Process.Open(q.Invite)}, nil
+}

@@ -6,6 +6,9 @@ import (
 	"coop/crdt/reason"
 )
 
+// Base is the prefix of every path.
+const Base = "/v2/"
+
 // Route describes one endpoint with the request type Q and the response type A. Both server and client are built from
 // it, so the compiler checks that they agree.
 type Route[Q, A any] struct {
@@ -28,17 +31,7 @@ type Route[Q, A any] struct {
 	read func(*Presenter, Q) (A, error) // the handler, for a route that only reads a [Presenter]
 }
 
-type (
-	// Nothing is an empty request or response.
-	Nothing struct{}
-
-	// IDRequest requests one item.
-	IDRequest struct {
-		ID string `json:"id"` // its ID or a prefix of it
-	}
-)
-
-// Answer runs a query against a view, without HTTP. It must be called only on routes that a [Presenter] answers.
+// Answer runs a query without HTTP. It must be called only on routes that were declared with [DeclareQuery].
 func (r Route[Q, A]) Answer(pr *Presenter, q Q) (out A, err error) {
 	if !r.Outside && (pr.State == nil || !pr.Known) {
 		return out, pr.NotIn
@@ -55,6 +48,13 @@ func (r Route[Q, A]) Answer(pr *Presenter, q Q) (out A, err error) {
 		return *new(A), reason.New(MembersOnly)
 	}
 	return out, err
+}
+
+func (r Route[Q, A]) method() string {
+	if r.Acts {
+		return http.MethodPost
+	}
+	return http.MethodGet
 }
 
 // Stream describes an endpoint that sends one JSON value per line for as long as the client listens.
@@ -76,12 +76,12 @@ type Upload[Q, A any] struct {
 	Does string // the summary in the API reference
 }
 
-// Base is the prefix of every path.
-const Base = "/v2/"
+type (
+	// Nothing is an empty request or response.
+	Nothing struct{}
 
-func (r Route[Q, A]) method() string {
-	if r.Acts {
-		return http.MethodPost
+	// IDRequest requests one item.
+	IDRequest struct {
+		ID string `json:"id"` // its ID or a prefix of it
 	}
-	return http.MethodGet
-}
+)

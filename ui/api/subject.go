@@ -18,6 +18,12 @@ type Subject struct {
 	Tables  []SubjectTable
 }
 
+// EventSource writes some of a [Subject]'s events to the calendar file.
+type EventSource struct {
+	Place int // lower places come first in the file
+	Write func(*ical.Writer, *Presenter)
+}
+
 // SubjectTable declares one list of a subject.
 type SubjectTable struct {
 	Name      string // its file in an export, without the extension
@@ -26,7 +32,29 @@ type SubjectTable struct {
 	Read      func(*Presenter, *RowPage) error
 	Successor SuccessorFate
 
-	HasSection bool // whether [allapi.PastResponse] has a field of its own for the rows
+	HasSection bool // whether an imported history has a field of its own for the rows
+}
+
+// Describe returns the table's name, title and columns.
+func (t SubjectTable) Describe() Table {
+	out := Table{Name: t.Name, Title: t.Title, Columns: []Column{}}
+	for _, c := range t.Like.Cells() {
+		out.Columns = append(out.Columns, Column{Name: c.Name, Title: c.Title, Kind: c.Kind})
+	}
+	return out
+}
+
+// AllRows reads every page of a table.
+func (t SubjectTable) AllRows(pr *Presenter) (all []Row, err error) {
+	for after := ""; ; {
+		page := RowPage{Page: Page{After: after, Limit: PageMost}}
+		if err := t.Read(pr, &page); err != nil {
+			return nil, err
+		}
+		if all, after = append(all, page.Rows...), page.Next; after == "" {
+			return all, nil
+		}
+	}
 }
 
 type (
@@ -69,30 +97,3 @@ type (
 		Rows [][]string `json:"rows"`
 	}
 )
-
-func (t SubjectTable) Describe() Table {
-	out := Table{Name: t.Name, Title: t.Title, Columns: []Column{}}
-	for _, c := range t.Like.Cells() {
-		out.Columns = append(out.Columns, Column{Name: c.Name, Title: c.Title, Kind: c.Kind})
-	}
-	return out
-}
-
-// AllRows reads every page of a table.
-func (t SubjectTable) AllRows(pr *Presenter) (all []Row, err error) {
-	for after := ""; ; {
-		page := RowPage{Page: Page{After: after, Limit: PageMost}}
-		if err := t.Read(pr, &page); err != nil {
-			return nil, err
-		}
-		if all, after = append(all, page.Rows...), page.Next; after == "" {
-			return all, nil
-		}
-	}
-}
-
-// EventSource writes some of a [Subject]'s events to the calendar file.
-type EventSource struct {
-	Place int // lower places come first in the file
-	Write func(*ical.Writer, *Presenter)
-}

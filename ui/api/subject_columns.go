@@ -25,7 +25,7 @@ const (
 	ColumnProse   = "prose"
 )
 
-// ColumnSpec declares a [Column]. The test of the translations finds the literals of fields that are called title.
+// ColumnSpec declares a [Column]. The test of the translations finds the literals of fields that are called Title.
 type ColumnSpec struct{ Name, Title, Kind string }
 
 // Cell is a column with its text in one row.
@@ -36,30 +36,31 @@ type Cell struct {
 
 // The columns that several subjects have.
 var (
-	IDColumn        = ColumnSpec{Name: "id"}
-	TitleColumn     = ColumnSpec{Name: "title", Title: "Title"}
-	NameColumn      = ColumnSpec{Name: "name", Title: "Name"}
-	PersonColumn    = ColumnSpec{Name: "person", Title: "Person"}
-	ByColumn        = ColumnSpec{Name: "by", Title: "Created by"}
-	FundColumn      = ColumnSpec{Name: "fund", Title: "Fund"}
-	CodeColumn      = ColumnSpec{Name: "code", Title: "Product code"}
-	ItemsColumn     = ColumnSpec{Name: "items", Title: "Details"}
-	NoteColumn      = ColumnSpec{Name: "note", Title: "Note"}
-	DecisionColumn  = ColumnSpec{Name: "decision", Title: "Decision"}
-	RecipientColumn = ColumnSpec{Name: "to", Title: "Recipient"}
-	SignersColumn   = ColumnSpec{Name: "signed_by", Title: "Signed by"}
-	DayColumn       = ColumnSpec{Name: "day", Title: "Date"}
-	TextColumn      = ColumnSpec{Name: "text", Title: "Text", Kind: ColumnProse}
-	TimeColumn      = ColumnSpec{Name: "time", Title: "Date", Kind: ColumnTime}
-	StartColumn     = ColumnSpec{Name: "start", Title: "Start date", Kind: ColumnTime}
-	UntilColumn     = ColumnSpec{Name: "until", Title: "End date", Kind: ColumnTime}
-	StatusColumn    = ColumnSpec{Name: "status", Title: "Status", Kind: ColumnKeyword}
-	KindColumn      = ColumnSpec{Name: "kind", Title: "Type", Kind: ColumnKeyword}
-	AmountColumn    = ColumnSpec{Name: "amount", Title: "Amount", Kind: ColumnNumber}
-	PriceColumn     = ColumnSpec{Name: "price", Title: "Price", Kind: ColumnNumber}
-	QuantityColumn  = ColumnSpec{Name: "quantity", Title: "Quantity", Kind: ColumnNumber}
-	BalanceColumn   = ColumnSpec{Name: "balance", Title: "Balance", Kind: ColumnNumber}
-	UnitColumn      = ColumnSpec{Name: "unit", Title: "Currency", Kind: ColumnUnit}
+	IDColumn         = ColumnSpec{Name: "id"}
+	TitleColumn      = ColumnSpec{Name: "title", Title: "Title"}
+	NameColumn       = ColumnSpec{Name: "name", Title: "Name"}
+	PersonColumn     = ColumnSpec{Name: "person", Title: "Person"}
+	ByColumn         = ColumnSpec{Name: "by", Title: "Created by"}
+	FundColumn       = ColumnSpec{Name: "fund", Title: "Fund"}
+	CodeColumn       = ColumnSpec{Name: "code", Title: "Product code"}
+	ItemsColumn      = ColumnSpec{Name: "items", Title: "Details"}
+	NoteColumn       = ColumnSpec{Name: "note", Title: "Note"}
+	DecisionColumn   = ColumnSpec{Name: "decision", Title: "Decision"}
+	RecipientColumn  = ColumnSpec{Name: "to", Title: "Recipient"}
+	SignersColumn    = ColumnSpec{Name: "signed_by", Title: "Signed by"}
+	DayColumn        = ColumnSpec{Name: "day", Title: "Date"}
+	TextColumn       = ColumnSpec{Name: "text", Title: "Text", Kind: ColumnProse}
+	TimeColumn       = ColumnSpec{Name: "time", Title: "Date", Kind: ColumnTime}
+	StartColumn      = ColumnSpec{Name: "start", Title: "Start date", Kind: ColumnTime}
+	UntilColumn      = ColumnSpec{Name: "until", Title: "End date", Kind: ColumnTime}
+	StatusColumn     = ColumnSpec{Name: "status", Title: "Status", Kind: ColumnKeyword}
+	KindColumn       = ColumnSpec{Name: "kind", Title: "Type", Kind: ColumnKeyword}
+	AmountColumn     = ColumnSpec{Name: "amount", Title: "Amount", Kind: ColumnNumber}
+	PriceColumn      = ColumnSpec{Name: "price", Title: "Price", Kind: ColumnNumber}
+	QuantityColumn   = ColumnSpec{Name: "quantity", Title: "Quantity", Kind: ColumnNumber}
+	BalanceColumn    = ColumnSpec{Name: "balance", Title: "Balance", Kind: ColumnNumber}
+	UnitColumn       = ColumnSpec{Name: "unit", Title: "Currency", Kind: ColumnUnit}
+	AttendanceColumn = ColumnSpec{Name: "attended", Title: "Attendance"}
 )
 
 // With returns the cell that holds value.
@@ -68,6 +69,7 @@ func (c ColumnSpec) With(value any) Cell { return Cell{c, CellText(value)} }
 // ForPrograms returns a cell that only a CSV file has.
 func ForPrograms(name string, value any) Cell { return ColumnSpec{Name: name}.With(value) }
 
+// CellText formats a value for a cell. A person appears by name, and a time as RFC 3339 in UTC.
 func CellText(value any) string {
 	switch x := value.(type) {
 	case time.Time:
@@ -98,6 +100,7 @@ func CellText(value any) string {
 	return fmt.Sprint(value)
 }
 
+// OptionalText is like [CellText], but returns "" for nil.
 func OptionalText[T any](value *T) string {
 	if value == nil {
 		return ""
@@ -149,5 +152,3 @@ func KeywordTitle(keyword string) string {
 	}
 	return keyword
 }
-
-var AttendanceColumn = ColumnSpec{Name: "attended", Title: "Attendance"}

@@ -32,6 +32,7 @@ type RowPage struct {
 // page holds up the node.
 const MaxLongItems = 10
 
+// Add appends a row to the page.
 func (p *RowPage) Add(r Row) { p.Rows = append(p.Rows, r) }
 
 // LimitSize lowers the page size to n.
@@ -57,6 +58,7 @@ type RankedID struct {
 	Id   record.ID
 }
 
+// Compare orders positions by descending rank, and then by ID.
 func (a RankedID) Compare(b RankedID) int {
 	return cmp.Or(cmp.Compare(b.Rank, a.Rank), a.Id.Compare(b.Id))
 }
@@ -64,6 +66,7 @@ func (a RankedID) Compare(b RankedID) int {
 // String returns the cursor that [ParseRankedID] reads.
 func (a RankedID) String() string { return fmt.Sprintf("%d.%s", a.Rank, a.Id) }
 
+// ParseRankedID parses a cursor from [RankedID.String].
 func ParseRankedID(cursor string) (RankedID, error) {
 	number, name, _ := strings.Cut(cursor, ".")
 	rank, badRank := strconv.ParseInt(number, 10, 64)

@@ -33,6 +33,7 @@ type LeftBehind struct {
 // A SuccessorFate counts the items of a table that a successor does not get.
 type SuccessorFate func(Predecessor) LeftItems
 
+// LeftItems counts the items that a successor does not get, and those of them that are still open.
 type LeftItems struct{ Count, Open int }
 
 // CarriedOver is the fate of a table whose items all continue in a successor.
@@ -44,6 +45,7 @@ func CountedWithParent(Predecessor) LeftItems { return LeftItems{} }
 // AllInForce counts n items that are all unfinished or still in force.
 func AllInForce(n int) LeftItems { return LeftItems{n, n} }
 
+// Add counts one item.
 func (l *LeftItems) Add(open bool) {
 	l.Count++
 	if open {

@@ -13,6 +13,7 @@ import (
 // TimeRange is a half-open interval in Unix milliseconds.
 type TimeRange struct{ From, To int64 }
 
+// Contains reports whether a time in Unix milliseconds lies in p.
 func (p TimeRange) Contains(at int64) bool { return at >= p.From && at < p.To }
 
 // ParseTimeRange parses the first and last day of a period. An empty string leaves that end open.
@@ -42,7 +43,7 @@ func DayRange(at time.Time) TimeRange {
 }
 
 // Divides reports whether the statement of p may treat the entries of a span differently, because they lie on both
-// sides of an end of p, or because only some of them are among the first minuted entries, which are committed.
+// sides of an end of p, or because only some of them are committed. committed is the number of committed entries.
 func (p TimeRange) Divides(e ledger.Span, committed uint64) bool {
 	crosses := func(at int64) bool { return e.Earliest < at && at <= e.Latest }
 	return crosses(p.From) || crosses(p.To) || (e.First < committed && committed < e.End)

@@ -15,7 +15,7 @@ import (
 )
 
 // AutomaticTitle returns the title for a proposal whose author typed none: a description of its effects in the
-// view's language. [Presenter.DisplayTitle] recognizes such titles.
+// reader's language. [Presenter.DisplayTitle] recognizes such titles.
 func (pr *Presenter) AutomaticTitle(effects []proposal.Effect) string {
 	return pr.DescribeEffects(pr.Language, effects)
 }
@@ -36,7 +36,7 @@ func (pr *Presenter) ItemTitle(p proposal.Proposal) string {
 }
 
 // DisplayTitle returns the title to show for a proposal. An automatic title that was signed in another language is
-// made again in the view's language. A vote on an amendment gets its number. Any other title is returned as signed.
+// made again in the reader's language. A vote on an amendment gets its number. Any other title is returned as signed.
 //
 // A proposal does not record that its title is automatic, so a title counts as automatic if it describes exactly
 // the proposal's effects. It no longer does after someone whom it names has changed their name.

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"time"
+
 	"coop/crdt/reason"
 	"coop/node/service/computer"
 )
@@ -19,14 +21,22 @@ const (
 	CheckUnknown = "unknown"
 )
 
+// CheckStates gives the [Check.State] for each result of a health check.
 var CheckStates = map[computer.Health]string{
 	computer.Well: CheckWell, computer.Ill: CheckIll, computer.Unknown: CheckUnknown,
 }
 
-// Check returns nil if there is nothing to say.
+// Check words the result of a health check. It returns nil if says is nil.
 func (pr *Presenter) Check(name string, health computer.Health, says *reason.Reason) *Check {
 	if says == nil {
 		return nil
 	}
 	return &Check{name, CheckStates[health], pr.Localize(says)}
+}
+
+// Event is an entry in the node's event log since it started.
+type Event struct {
+	Time    time.Time  `json:"time"`
+	What    *Localized `json:"what"`
+	Trouble bool       `json:"trouble,omitempty"` // whether a peer misbehaved or exceeded its quota
 }

@@ -1,10 +1,36 @@
 package api
 
 import (
+	"context"
 	"net/http"
 	"reflect"
 	"strings"
+
+	"coop/crdt/reason"
+	"coop/node"
+	"coop/node/command"
+	"coop/ui/words"
 )
+
+// A Catalog has what a server needs to know of all areas, apart from their routes.
+type Catalog struct {
+	Commands []CommandSpec
+
+	// DoubtsBefore returns the doubts about a command that only the state before it shows.
+	DoubtsBefore func(context.Context, *Server, command.Command) []*reason.Reason
+
+	// Warn completes the result of a command that succeeded.
+	Warn func(pr *Presenter, cmd command.Command, doubts []*reason.Reason, out *CommandResult)
+}
+
+// Handler returns the handler for a node's API. Messages are in the given language,
+// unless a request has a [LanguageHeader].
+func (c *Catalog) Handler(n *node.Node, language *words.Language, process Process) http.Handler {
+	return byLanguage(language, func(l *words.Language) http.Handler {
+		s := &Server{Node: n, PlainSpeaker: words.Speaker{Language: l}, Process: process, catalog: c}
+		return s.handler()
+	})
+}
 
 // Endpoint describes one endpoint for the API reference.
 type Endpoint struct {
@@ -24,16 +50,15 @@ type Endpoint struct {
 // Endpoints lists the declared routes, and the catalog's commands.
 func (c *Catalog) Endpoints() (all []Endpoint) {
 	for _, r := range new(Server).routes() {
-		q := reflect.TypeOf(r.request)
 		all = append(all, Endpoint{
 			Path: r.path, Does: r.summary, Acts: r.method == http.MethodPost, Goes: r.streamed, File: r.file,
-			Fields: fieldsOf(q), Type: q, Answer: reflect.TypeOf(r.response), Guests: r.guests, Screened: r.screened,
+			Fields: fieldsOf(r.request), Type: r.request, Answer: r.response, Guests: r.guests, Screened: r.screened,
 		})
 	}
-	for _, cmd := range c.Commands {
+	for _, spec := range c.Commands {
 		all = append(all, Endpoint{
-			Path: "do/" + cmd.Name, Does: cmd.Does, Acts: true,
-			Fields: fieldsOf(cmd.Type), Type: cmd.Type, Answer: reflect.TypeFor[CommandResult](),
+			Path: "do/" + spec.Name, Does: spec.Does, Acts: true,
+			Fields: fieldsOf(spec.Type), Type: spec.Type, Answer: reflect.TypeFor[CommandResult](),
 		})
 	}
 	return all

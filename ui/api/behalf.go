@@ -37,7 +37,7 @@ func (s *Server) withBehalf(h http.Handler) http.Handler {
 	})
 }
 
-// OnBehalfOfOwner returns the view of someone whom the user helps. On error it returns the user's own.
+// OnBehalfOfOwner returns a presenter for someone whom the user helps. On error it returns the user's own.
 func (pr *Presenter) OnBehalfOfOwner(owner string) (_ *Presenter, err error) {
 	theirs := *pr
 	theirs.View, err = pr.OnBehalfOf(owner)
