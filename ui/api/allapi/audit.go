@@ -21,6 +21,12 @@ import (
 	"coop/ui/words"
 )
 
+// EvidenceRoute is the endpoint for audit exports.
+var EvidenceRoute = api.DeclareQuery(getEvidence, api.Route[EvidenceRequest, decideapi.EvidenceResponse]{
+	Path: "evidence", Guarded: true, Guests: true,
+	Does: "export a file with which others can verify a decision, a record or the ledger",
+})
+
 // EvidenceRequest selects the subject of an audit export. The export leaves out the erasable text that its subject
 // does not need. If all fields are empty, the subject is the ledger and nothing is left out.
 type EvidenceRequest struct {

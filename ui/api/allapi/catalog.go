@@ -16,21 +16,16 @@ import (
 	"coop/ui/words"
 )
 
-// Commands lists the commands, each with its name in the path and its summary in the API reference.
+// Commands lists the commands of all areas, each with its name in the path and its summary in the API reference.
 var Commands = slices.Concat(
-	booksapi.PaymentCommands, decideapi.ProposalCommands, marketapi.ListingCommands, peopleapi.MemberCommands,
-	computerapi.DeviceCommands,
-	peopleapi.SealedCommands,
-	marketapi.DealCommands, ordersapi.OrderCommands, ordersapi.SupplierCommands, ordersapi.CorrectionCommands,
-	booksapi.InvoiceCommands, ordersapi.ShelfCommands, ordersapi.ShiftCommands,
-	decideapi.PollCommands, decideapi.MeetingCommands, peopleapi.JoiningCommands, booksapi.BankCommands,
-	booksapi.FundCommands, booksapi.BooksCommands, booksapi.AllowanceCommands,
-	computerapi.TellerCommands, booksapi.WageCommands,
-	ordersapi.ClientCommands, networkapi.NetworkCommands,
-	booksapi.CategoryCommands, booksapi.YearCommands, ordersapi.HoursCommands, booksapi.BillingCommands,
-	booksapi.AttachmentCommands, ordersapi.SaleCommands,
-	peopleapi.HelperCommands, menuCommands, computerapi.HostingCommands, decideapi.RoomCommands,
-	peopleapi.ClassCommands, booksapi.SlipCommands,
+	booksapi.Commands,
+	ordersapi.Commands,
+	marketapi.Commands,
+	decideapi.Commands,
+	peopleapi.Commands,
+	computerapi.Commands,
+	networkapi.Commands,
+	menuCommands,
 )
 
 var catalog = &api.Catalog{Commands: Commands, DoubtsBefore: doubtsBefore, Warn: warn}

@@ -21,16 +21,15 @@ import (
 	"coop/ui/words"
 )
 
-// format0View shows the committed state of a format-0 export. Its View has an
-// empty state machine, so it is used only for what the state alone can tell.
-// Outcomes come from the old rules.
-type format0View struct {
+// format0Presenter shows the committed state of a format-0 export. Its view has an empty state machine, so it is used
+// only for what the state alone can tell. Outcomes come from the old rules.
+type format0Presenter struct {
 	*api.Presenter
 	old      *format0.Coop
 	comments map[record.ID][]api.Comment // by what they are about, in the order written
 }
 
-func examineFormat0(file []byte, speaker words.Speaker) (subject string, v format0View, err error) {
+func examineFormat0(file []byte, speaker words.Speaker) (subject string, v format0Presenter, err error) {
 	if subject, v.old, err = format0.Examine(file); err != nil {
 		return "", v, err
 	}
@@ -51,7 +50,7 @@ func examineFormat0(file []byte, speaker words.Speaker) (subject string, v forma
 	return subject, v, nil
 }
 
-func (v format0View) audit(about string) (Audited, error) {
+func (v format0Presenter) audit(about string) (Audited, error) {
 	out := auditHead(v.Presenter, v.old.History)
 	out.Format0 = true
 	if unread := v.old.Unreadable; unread != nil {
@@ -75,7 +74,7 @@ func (v format0View) audit(about string) (Audited, error) {
 	return out, nil
 }
 
-func (v format0View) past() (out PastResponse, err error) {
+func (v format0Presenter) past() (out PastResponse, err error) {
 	out = PastResponse{
 		People: []peopleapi.Member{}, Proposals: []decideapi.Proposal{}, Listings: []marketapi.Listing{},
 		Drafts: pastDrafts(v.Presenter),
@@ -102,7 +101,7 @@ func (v format0View) past() (out PastResponse, err error) {
 	return out, err
 }
 
-func (v format0View) listing(l listing.Listing) marketapi.Listing {
+func (v format0Presenter) listing(l listing.Listing) marketapi.Listing {
 	return marketapi.Listing{
 		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: l.Status == listing.Closed, Title: l.Title,
 		Text: l.Text, Category: l.Category, Tags: l.Tags, Price: l.Price.String(), Quantity: l.Quantity,
@@ -110,7 +109,7 @@ func (v format0View) listing(l listing.Listing) marketapi.Listing {
 	}
 }
 
-func (v format0View) proposal(p proposal.Proposal) decideapi.Proposal {
+func (v format0Presenter) proposal(p proposal.Proposal) decideapi.Proposal {
 	out := decideapi.Proposal{
 		ID: p.ID, Title: p.Title, Rule: string(p.Rule), Status: string(p.Status), Author: v.Who(p.Author),
 		TextID: api.OptionalID(p.Doc), Effects: []decideapi.Effect{}, Opened: time.UnixMilli(p.Opened).UTC(),

@@ -8,6 +8,12 @@ import (
 	"coop/ui/api/internal/ical"
 )
 
+// ICalRoute is the endpoint for the calendar file.
+var ICalRoute = api.DeclareQuery(getICal, api.Route[api.Nothing, ICalResponse]{
+	Path: "ical", Guests: true,
+	Does: "export meetings and deadlines in iCalendar format",
+})
+
 // ICalResponse holds a calendar file.
 type ICalResponse struct {
 	Calendar string `json:"calendar"` // in the format of RFC 5545

@@ -11,6 +11,18 @@ import (
 	"coop/ui/api"
 )
 
+// menuCommands lists the commands for the parts that a co-op uses.
+var menuCommands = []api.CommandSpec{
+	api.DeclareCommand[service.ChooseParts]("choose-parts",
+		"choose the parts that the menus show, as a membership admin"),
+}
+
+// PartsRoute is the endpoint for the parts that a co-op uses.
+var PartsRoute = api.DeclareQuery(listParts, api.Route[api.Nothing, PartsResponse]{
+	Path: "parts", Guests: true,
+	Does: "list the parts of Coop, and say which of them the co-op uses",
+})
+
 type (
 	// Part is a group of pages that a co-op can leave out of its menus.
 	Part struct {
@@ -81,17 +93,6 @@ func presentSetup(pr *api.Presenter, tasks []Task) Setup {
 	}
 	return out
 }
-
-// menuCommands lists the commands for the parts that a co-op uses.
-var menuCommands = []api.CommandSpec{
-	api.DeclareCommand[service.ChooseParts]("choose-parts",
-		"choose the parts that the menus show, as a membership admin"),
-}
-
-var PartsRoute = api.DeclareQuery(listParts, api.Route[api.Nothing, PartsResponse]{
-	Path: "parts", Guests: true,
-	Does: "list the parts of Coop, and say which of them the co-op uses",
-})
 
 func menuSubject() api.Subject {
 	return api.Subject{

@@ -12,6 +12,12 @@ import (
 	"coop/ui/api/ordersapi"
 )
 
+// MoveInRoute is the route for imports from other programs.
+var MoveInRoute = api.DeclareCall(moveIn, api.Route[MoveInRequest, MoveInResponse]{
+	Path: "move-in", Acts: true,
+	Does: "import a file from Komunitin, TimeOverflow, Foodsoft or Loomio, or preview the import",
+})
+
 type (
 	// MoveInRequest is a file that another program exported.
 	MoveInRequest struct {
@@ -83,7 +89,7 @@ func moveIn(ctx context.Context, s *api.Server, q MoveInRequest) (out MoveInResp
 	return out, err
 }
 
-// PreviewMoveIn returns what w would do. If only an assignment is wrong, it returns the rows with the error.
+// PreviewMoveIn returns what cmd would do. If only an assignment is wrong, it returns the rows with the error.
 func PreviewMoveIn(pr *api.Presenter, cmd service.MoveIn) (MoveInResponse, error) {
 	_, plan, err := cmd.Plan(service.NewAuthor(pr.View))
 	return describeMoveIn(pr, plan, nil), err
@@ -130,9 +136,3 @@ func describeMoveIn(pr *api.Presenter, m service.Move, ids []record.ID) MoveInRe
 	out.LeftOut = api.AppendEach(out.LeftOut, m.LeftOut, pr.Localize)
 	return out
 }
-
-// MoveInRoute is the route for imports from other programs.
-var MoveInRoute = api.DeclareCall(moveIn, api.Route[MoveInRequest, MoveInResponse]{
-	Path: "move-in", Acts: true,
-	Does: "import a file from Komunitin, TimeOverflow, Foodsoft or Loomio, or preview the import",
-})

@@ -11,6 +11,22 @@ import (
 	"coop/ui/api"
 )
 
+// The endpoints for notifications.
+var (
+	NotificationsRoute = api.DeclareQuery(listNotifications, api.Route[api.Nothing, NotificationsResponse]{
+		Path: "news", Guests: true,
+		Does: "list the user's notifications",
+	})
+	SeeRoute = api.DeclareCall(markRead, api.Route[SeeRequest, api.Nothing]{
+		Path: "see", Acts: true,
+		Does: "mark notifications as read on this computer",
+	})
+	HearRoute = api.DeclareCall(setNotificationLevel, api.Route[HearRequest, api.Nothing]{
+		Path: "hear", Acts: true,
+		Does: "set the notification level for a listing or a proposal on this computer",
+	})
+)
+
 type (
 	// NotificationsResponse holds the user's notifications: reminders first, then events from the latest back.
 	NotificationsResponse struct {

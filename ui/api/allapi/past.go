@@ -18,6 +18,26 @@ import (
 	"coop/ui/api/peopleapi"
 )
 
+// The endpoints for imported histories.
+var (
+	ImportPastRoute = api.DeclareUpload(importPast, api.Upload[api.Nothing, archive.Label]{
+		Path: "import-past",
+		Does: "verify another co-op's evidence and keep it as imported history",
+	})
+	PastsRoute = api.DeclareCall(listPasts, api.Route[api.Nothing, PastsResponse]{
+		Path: "pasts",
+		Does: "list the imported histories",
+	})
+	PastRoute = api.DeclareCall(getPast, api.Route[api.IDRequest, PastResponse]{
+		Path: "past",
+		Does: "get and verify one imported history, by name or ID",
+	})
+	RemovePastRoute = api.DeclareCall(removePast, api.Route[api.IDRequest, archive.Label]{
+		Path: "remove-past", Acts: true, Guarded: true,
+		Does: "delete an imported history",
+	})
+)
+
 type (
 	// PastsResponse lists the other co-ops whose history was imported on this computer.
 	PastsResponse struct {
@@ -147,11 +167,11 @@ func pastDrafts(pr *api.Presenter) []decideapi.Draft {
 	return drafts
 }
 
-func pasts(_ context.Context, s *api.Server, _ api.Nothing) (PastsResponse, error) {
+func listPasts(_ context.Context, s *api.Server, _ api.Nothing) (PastsResponse, error) {
 	return PastsResponse{s.Node.Archive.All()}, nil
 }
 
-func past(_ context.Context, s *api.Server, q api.IDRequest) (out PastResponse, err error) {
+func getPast(_ context.Context, s *api.Server, q api.IDRequest) (out PastResponse, err error) {
 	l, err := s.Node.Archive.Find(q.ID)
 	if err != nil {
 		return out, err

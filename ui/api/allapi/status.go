@@ -19,6 +19,12 @@ import (
 	"coop/ui/api/peopleapi"
 )
 
+// StatusRoute is the endpoint for the user's and the node's status.
+var StatusRoute = api.DeclareQuery(getStatus, api.Route[StatusRequest, Status]{
+	Path: "status", Outside: true, Guests: true,
+	Does: "get the user, the node's condition and the user's tasks",
+})
+
 type (
 	// Status describes the user, the node, and what needs attention.
 	Status struct {
@@ -151,6 +157,9 @@ type (
 	}
 )
 
+// ShownStanding is like [peopleapi.Member.ShownStanding].
+func (s Status) ShownStanding() string { return peopleapi.ShownStanding(s.Standing, s.Suspended) }
+
 // TellerWarning returns the advice about the tellers, unless it only asks for more of them. People get that as a task,
 // once it would help.
 func (s Status) TellerWarning() *api.Localized {
@@ -215,6 +224,13 @@ func getStatus(pr *api.Presenter, q StatusRequest) (Status, error) {
 	return out, nil
 }
 
+// WithAccount returns the user's status with the balances and tasks of the account that pr shows.
+func WithAccount(pr *api.Presenter, own Status) Status {
+	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, booksapi.Balances(pr, pr.Me.ID)
+	fillTasks(pr, &own)
+	return own
+}
+
 func fillStatus(pr *api.Presenter, out *Status, q StatusRequest) {
 	s := pr.State
 	out.Coop, out.Succeeds = api.Who{ID: s.People.Coop, Name: s.People.Name}, api.OptionalID(s.People.Succeeds.Coop)
@@ -244,8 +260,9 @@ func fillStatus(pr *api.Presenter, out *Status, q StatusRequest) {
 	})
 	pr.Section(func() {
 		troubles, of := computer.Troubles(pr.View)
-		out.Trouble, out.Costly, out.Attention = of, computerapi.CountCostly(troubles),
-			of-computerapi.CountHarmless(troubles)
+		out.Trouble = of
+		out.Costly = computerapi.CountCostly(troubles)
+		out.Attention = of - computerapi.CountHarmless(troubles)
 	})
 	pr.Section(func() { _, out.Notifications = service.Notifications(pr.View) })
 	if q.Full {
@@ -259,13 +276,15 @@ func fillSync(pr *api.Presenter, out *Status) {
 	if s := pr.State; len(s.Pending) > 0 {
 		out.Waiting = pr.PendingReason(s.Pending[0])
 	}
-	out.ByFile, out.Arrived, out.Handover = pr.ByFile, pr.ArrivedRecords(),
-		pr.Localize(tellers.HandoverBlocked(pr.View))
+	out.ByFile = pr.ByFile
+	out.Arrived = pr.ArrivedRecords()
+	out.Handover = pr.Localize(tellers.HandoverBlocked(pr.View))
 	out.Solitary = peers.Solitary(pr.View) && !slices.ContainsFunc(pr.Own().Me.Devices, func(key record.Key) bool {
 		return key != pr.Device && pr.State.People.Stands(key)
 	})
-	out.Advice, out.Stuck, out.OutOfReach = pr.Localize(tellers.Advice(pr.View)), pr.Localize(tellers.Stuck(pr.View)),
-		pr.Localize(peers.OutOfReach(pr.View))
+	out.Advice = pr.Localize(tellers.Advice(pr.View))
+	out.Stuck = pr.Localize(tellers.Stuck(pr.View))
+	out.OutOfReach = pr.Localize(peers.OutOfReach(pr.View))
 	out.ForcedChanges, out.Heard = computerapi.TellerReplacements(pr), pr.Localize(peers.HeardOf(pr.View))
 	out.Trip = computerapi.NextTrip(pr)
 	out.HostAway = pr.Localize(computer.HostAway(pr.View))
@@ -327,13 +346,3 @@ func problems(pr *api.Presenter) []Problem {
 	}
 	return out
 }
-
-// WithAccount returns the user's status with the balances and tasks of the account that v shows.
-func WithAccount(pr *api.Presenter, own Status) Status {
-	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, booksapi.Balances(pr, pr.Me.ID)
-	fillTasks(pr, &own)
-	return own
-}
-
-// ShownStanding is like [peopleapi.Member.ShownStanding].
-func (s Status) ShownStanding() string { return peopleapi.ShownStanding(s.Standing, s.Suspended) }

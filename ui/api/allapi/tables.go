@@ -15,6 +15,7 @@ import (
 	"coop/ui/api/peopleapi"
 )
 
+// TableRoute is the endpoint for the rows of the [Tables].
 var TableRoute = api.DeclareQuery(getTable, api.Route[api.TableRequest, api.TableResponse]{
 	Path: "table",
 	Does: "get a page of one of the tables that a full export writes",
@@ -28,18 +29,39 @@ var allTables = sync.OnceValue(func() (all []api.SubjectTable) {
 	return all
 })
 
+// allSubjects lists the subjects of all areas. Their order is that of the tables in an export.
 func allSubjects() []api.Subject {
 	return []api.Subject{
-		peopleapi.MemberSubject(), peopleapi.JoiningSubject(), marketapi.ListingSubject(), marketapi.DealSubject(),
-		ordersapi.OrderSubject(), ordersapi.ShelfSubject(),
+		peopleapi.MemberSubject(),
+		peopleapi.JoiningSubject(),
+		marketapi.ListingSubject(),
+		marketapi.DealSubject(),
+		ordersapi.OrderSubject(),
+		ordersapi.ShelfSubject(),
 		peopleapi.SealedSubject(),
-		ordersapi.ShiftSubject(), decideapi.PollSubject(), decideapi.MeetingSubject(), booksapi.LedgerSubject(),
-		booksapi.BankSubject(), booksapi.FundSubject(), booksapi.BooksSubject(),
-		booksapi.AllowanceSubject(), booksapi.InvoiceSubject(), booksapi.BillingSubject(),
-		ordersapi.CorrectionSubject(), booksapi.WageSubject(),
-		booksapi.CategorySubject(), booksapi.YearSubject(), ordersapi.HoursSubject(), booksapi.AttachmentSubject(),
-		peopleapi.HelperSubject(), menuSubject(), ordersapi.SaleSubject(),
-		decideapi.BoardSubject(), peopleapi.ClassSubject(), ordersapi.ClientSubject(), networkapi.NetworkSubject(),
+		ordersapi.ShiftSubject(),
+		decideapi.PollSubject(),
+		decideapi.MeetingSubject(),
+		booksapi.LedgerSubject(),
+		booksapi.BankSubject(),
+		booksapi.FundSubject(),
+		booksapi.BooksSubject(),
+		booksapi.AllowanceSubject(),
+		booksapi.InvoiceSubject(),
+		booksapi.BillingSubject(),
+		ordersapi.CorrectionSubject(),
+		booksapi.WageSubject(),
+		booksapi.CategorySubject(),
+		booksapi.YearSubject(),
+		ordersapi.HoursSubject(),
+		booksapi.AttachmentSubject(),
+		peopleapi.HelperSubject(),
+		menuSubject(),
+		ordersapi.SaleSubject(),
+		decideapi.BoardSubject(),
+		peopleapi.ClassSubject(),
+		ordersapi.ClientSubject(),
+		networkapi.NetworkSubject(),
 	}
 }
 

@@ -17,6 +17,12 @@ import (
 	"coop/ui/api/peopleapi"
 )
 
+// DismissTaskRoute is the endpoint for dismissing a task.
+var DismissTaskRoute = api.DeclareCall(dismissTask, api.Route[DismissRequest, api.Nothing]{
+	Path: "dismiss-task", Acts: true, Guarded: true,
+	Does: "dismiss a task or the checklist on this computer",
+})
+
 type (
 	// Task is something that the user is asked to do. The fields after Dismiss are its subject, and only those that
 	// apply are set. New kinds may be added: a client that does not know one can show What.

@@ -7,6 +7,12 @@ import (
 	"coop/ui/api"
 )
 
+// UpcomingRoute is the endpoint for the user's next dates.
+var UpcomingRoute = api.DeclareQuery(listUpcoming, api.Route[api.Nothing, UpcomingResponse]{
+	Path: "upcoming", Guests: true,
+	Does: "list the user's next deadlines, pickups, shifts, bookings and meetings",
+})
+
 type (
 	// UpcomingDate is a deadline or an appointment of the user's.
 	UpcomingDate struct {

@@ -117,7 +117,7 @@ func warnOfCreditNote(pr *api.Presenter, out *api.CommandResult) {
 	}
 }
 
-// warnOfRounding says which amount was signed if the command w named a time that had to be rounded.
+// warnOfRounding says which amount was signed if cmd named a time that had to be rounded.
 func warnOfRounding(pr *api.Presenter, cmd command.Command, out *api.CommandResult) {
 	var typed, deal, code string
 	switch cmd := cmd.(type) {

@@ -12,15 +12,15 @@ import (
 	"coop/ui/api"
 )
 
-// AllowanceCommands lists the commands for buyers' allowances.
-var AllowanceCommands = []api.CommandSpec{
+// allowanceCommands lists the commands for buyers' allowances.
+var allowanceCommands = []api.CommandSpec{
 	api.DeclareCommand[orders.ApproveCosts]("approve-costs",
 		"approve what buyers have cost the co-op, as a second signer"),
 	api.DeclareCommand[orders.DeclineCost]("decline-cost", "decline a cost that exceeds a buyer's allowance"),
 }
 
 // CostsRoute is the endpoint for buyers' allowances.
-var CostsRoute = api.DeclareQuery(presentCosts, api.Route[CostsRequest, CostsResponse]{
+var CostsRoute = api.DeclareQuery(listCosts, api.Route[CostsRequest, CostsResponse]{
 	Path: "costs",
 	Does: "list what buyers' invoices and refunds have cost the co-op, and what is left of their allowances",
 })
@@ -71,7 +71,7 @@ type (
 	}
 )
 
-func presentCosts(pr *api.Presenter, q CostsRequest) (out CostsResponse, err error) {
+func listCosts(pr *api.Presenter, q CostsRequest) (out CostsResponse, err error) {
 	newestFirst := func(a, b allowance.Cost) int { return cmp.Compare(b.Rank, a.Rank) }
 	page, err := api.NewPager(q.Page, newestFirst, api.FindIn(pr, orders.FindCost))
 	if err != nil {

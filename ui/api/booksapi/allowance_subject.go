@@ -5,6 +5,7 @@ import (
 	"coop/ui/api"
 )
 
+// AllowanceSubject returns the [api.Subject] for what buyers cost the co-op.
 func AllowanceSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"allowance/"},

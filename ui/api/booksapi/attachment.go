@@ -79,6 +79,11 @@ func (a *Attached) Text() string {
 	return a.Description
 }
 
+// Summary returns the description, followed by the names of the files.
+func (a Attached) Summary() string {
+	return strings.TrimSpace(a.Description + "\n\n" + strings.Join(a.FileNames(), ", "))
+}
+
 // Signed reports whether a is not a preview, so that its files can be downloaded.
 func (a Attached) Signed() bool { return a.ID != record.ID{} }
 
@@ -91,10 +96,6 @@ func (a Attached) FileNames() (names []string) {
 		names = append(names, f.Name)
 	}
 	return names
-}
-
-func (a Attached) Summary() string {
-	return strings.TrimSpace(a.Description + "\n\n" + strings.Join(a.FileNames(), ", "))
 }
 
 // PresentAttached converts the document that an act names. It returns nil if doc is zero.

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// AttachmentCommands lists the commands for attachments.
-var AttachmentCommands = []api.CommandSpec{
+// attachmentCommands lists the commands for attachments.
+var attachmentCommands = []api.CommandSpec{
 	api.DeclareCommand[payments.Attach]("attach", "attach files to an open proposal or meeting"),
 }
 

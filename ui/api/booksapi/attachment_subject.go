@@ -6,6 +6,7 @@ import (
 	"coop/ui/api"
 )
 
+// AttachmentSubject returns the [api.Subject] for attachments.
 func AttachmentSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{attachment.KindAdd},

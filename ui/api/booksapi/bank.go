@@ -236,7 +236,7 @@ func describeBankAccount(pr *api.Presenter, a accounts.BankAccount) BankAccount 
 	return out
 }
 
-func presentBankEntries(pr *api.Presenter, q BankEntriesRequest) (out BankEntriesResponse, err error) {
+func listBankEntries(pr *api.Presenter, q BankEntriesRequest) (out BankEntriesResponse, err error) {
 	a, err := accounts.FindBankAccount(pr.State, q.Account)
 	size, wrongLimit := q.Rows()
 	if err = cmp.Or(err, wrongLimit); err != nil {

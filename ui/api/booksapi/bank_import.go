@@ -3,9 +3,6 @@ package booksapi
 import (
 	"cmp"
 	"context"
-	"math"
-	"runtime/debug"
-	"runtime/metrics"
 	"slices"
 	"time"
 
@@ -145,7 +142,7 @@ func bankMemory(ctx context.Context, s *api.Server) (m reconcile.Memory, err err
 	return m, cmp.Or(unread, err)
 }
 
-func bankNotes(ctx context.Context, s *api.Server, _ api.Nothing) (out BankNotesResponse, err error) {
+func getBankNotes(ctx context.Context, s *api.Server, _ api.Nothing) (out BankNotesResponse, err error) {
 	m, err := bankMemory(ctx, s)
 	unread := s.Node.Read(ctx, func(v *view.View) { out = presentBankNotes(s.PresenterOf(v), m) })
 	return out, cmp.Or(err, unread)
@@ -398,31 +395,4 @@ func learnLayout(m *reconcile.Memory, q BankImportRequest, cmd *banking.ImportSt
 		header = []string{cmd.File.Format} // camt and MT940 have no other choices
 	}
 	m.Learn(cmd.Plan, header, used)
-}
-
-// LimitMemory has the garbage collector work harder instead of growing the heap, if q has a large file, until ctx ends.
-// It leaves a limit that the user has set.
-func (q BankImportRequest) LimitMemory(ctx context.Context) {
-	if len(q.File) < api.MinLimitedBytes || ctx.Done() == nil {
-		return
-	}
-	api.SoftLimit.Lock()
-	defer api.SoftLimit.Unlock()
-	if api.SoftLimit.Holders == 0 && debug.SetMemoryLimit(-1) != math.MaxInt64 {
-		return
-	}
-	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	metrics.Read(live)
-	if api.SoftLimit.Holders == 0 {
-		debug.SetMemoryLimit(max(api.MinSoftLimit, int64(live[0].Value.Uint64())+api.SoftHeadroom))
-	}
-	api.SoftLimit.Holders++
-	context.AfterFunc(ctx, func() {
-		api.SoftLimit.Lock()
-		defer api.SoftLimit.Unlock()
-		api.SoftLimit.Holders--
-		if api.SoftLimit.Holders == 0 {
-			debug.SetMemoryLimit(math.MaxInt64)
-		}
-	})
 }

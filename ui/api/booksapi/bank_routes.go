@@ -11,7 +11,7 @@ var (
 		Path: "bank", Guests: true,
 		Does: "the bank accounts and cash boxes, with open payouts and debts to suppliers",
 	})
-	BankEntriesRoute = api.DeclareQuery(presentBankEntries, api.Route[BankEntriesRequest, BankEntriesResponse]{
+	BankEntriesRoute = api.DeclareQuery(listBankEntries, api.Route[BankEntriesRequest, BankEntriesResponse]{
 		Path: "bank/entries",
 		Does: "the waiting and the posted entries of a bank account or cash box",
 	})
@@ -27,7 +27,7 @@ var (
 		Path: "bank/top-up", Guests: true,
 		Does: "the bank details and the reference with which the user tops up their balance",
 	})
-	BankNotesRoute = api.DeclareCall(bankNotes, api.Route[api.Nothing, BankNotesResponse]{
+	BankNotesRoute = api.DeclareCall(getBankNotes, api.Route[api.Nothing, BankNotesResponse]{
 		Path: "bank/notes",
 		Does: "the statement text and the IBANs that only this computer knows",
 	})
@@ -37,8 +37,8 @@ var (
 	})
 )
 
-// BankCommands lists the commands for bank and cash accounts.
-var BankCommands = []api.CommandSpec{
+// bankCommands lists the commands for bank and cash accounts.
+var bankCommands = []api.CommandSpec{
 	api.DeclareCommand[banking.ProposeBankAccount]("propose-bank-account",
 		"propose a bank account or cash box, or new bank details"),
 	api.DeclareCommand[banking.EnterBankLine]("enter-bank-line",

@@ -8,6 +8,7 @@ import (
 	"coop/ui/api"
 )
 
+// BankSubject returns the [api.Subject] for bank and cash accounts.
 func BankSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"outside/"},
@@ -62,7 +63,7 @@ type bankEntryRow struct {
 func bankEntryRows(pr *api.Presenter, p *api.RowPage) error {
 	return api.EachInPage(p.LimitSize(1), pr.State.Bank.Accounts, nil, func(id record.ID, _ bank.Account) error {
 		all, err := api.Whole(BankEntriesRequest{Account: id.String()},
-			func(q BankEntriesRequest) (BankEntriesResponse, error) { return presentBankEntries(pr, q) })
+			func(q BankEntriesRequest) (BankEntriesResponse, error) { return listBankEntries(pr, q) })
 		for _, e := range all.Waiting {
 			p.Add(bankEntryRow{pr.Who(id), all.Account.Unit, "waiting", e})
 		}

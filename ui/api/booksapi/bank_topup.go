@@ -2,18 +2,10 @@ package booksapi
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
-	"coop/crdt/reason"
-	"coop/crdt/rules/bank"
-	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/crdt/text"
-	"coop/node/command"
-	"coop/node/format/statement"
 	"coop/node/service/accounts"
-	"coop/node/service/banking/reconcile"
 	"coop/ui/api"
 )
 
@@ -46,52 +38,6 @@ const (
 	maxEPCText  = 140
 	maxEPCCents = 99_999_999_999
 )
-
-// eeaCountries lists the countries whose IBANs need no BIC in an EPC069-12 code.
-var eeaCountries = strings.Fields(
-	"AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IS IT LI LT LU LV MT NL NO PL PT RO SE SI SK")
-
-// HasIBAN reports whether the account is given by an IBAN, and not by a national number.
-func (b BankDetails) HasIBAN() bool { return statement.ValidIBAN(b.IBAN) }
-
-func getTopUp(pr *api.Presenter, q TopUpRequest) (out TopUpResponse, err error) {
-	a, err := topUpAccount(pr, q.Account)
-	if err != nil {
-		return out, err
-	}
-	free := bank.Withdrawable(pr.State.Ledger, ledger.AccountKey{Unit: a.Unit, Owner: pr.Me.ID})
-	out = TopUpResponse{Account: describeBankAccount(pr, a), Reference: reconcile.Reference(pr.Me.ID),
-		Withdrawable: pr.FormatAmount(free, a.Unit)}
-	sum := ""
-	if strings.TrimSpace(q.Amount) != "" {
-		u, n, err := command.ReadAmount(pr.State, q.Amount, a.Unit)
-		if err != nil {
-			return out, err
-		}
-		var ok bool
-		if sum, ok = epcAmount(n, u); !ok {
-			return out, reason.New("bank/top-up-amount", q.Amount)
-		}
-		out.Amount = pr.FormatAmount(n, a.Unit)
-	}
-	details := accounts.BankDetailsOf(pr.View, a.Details)
-	// Another program may have written the details, and a line break in them would shift the fields of the code.
-	out.Holder, out.BIC = text.Line(details.Holder), statement.NormalizeAccount(details.BIC)
-	if !statement.ValidIBAN(details.IBAN) {
-		out.Number = text.Line(details.IBAN)
-		return out, nil
-	}
-	out.IBAN = details.IBAN
-	to := (BankDetails{Holder: out.Holder, IBAN: out.IBAN, BIC: out.BIC})
-	if a.Currency == "EUR" {
-		out.NeedsBIC, out.Code = to.needsBIC(), epcCode(to, sum, out.Reference)
-	}
-	return out, nil
-}
-
-func (b BankDetails) needsBIC() bool {
-	return b.BIC == "" && !slices.Contains(eeaCountries, b.IBAN[:2])
-}
 
 // epcAmount formats minor units for an EPC069-12 code. The result is false if they are no valid amount of cents.
 func epcAmount(n int64, u member.Unit) (string, bool) {

@@ -98,6 +98,8 @@ func presentUnpaid(pr *api.Presenter, u debts.Unpaid) Unpaid {
 	return out
 }
 
+// PossiblePayments returns the bank entries that may have paid a debt. It returns nil if the user may not see the
+// treasury.
 func PossiblePayments(pr *api.Presenter, u debts.Unpaid) (all []PossiblePayment) {
 	if !pr.Sees(pr.State.People.Coop) {
 		return nil

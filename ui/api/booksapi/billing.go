@@ -211,8 +211,9 @@ func describeBill(
 			out.Taxes = TaxedAmounts(pr, taxes, in.Unit)
 		}
 	}
-	out.Net, out.Tax, out.Total = pr.FormatAmount(net, in.Unit), pr.FormatAmount(tax, in.Unit),
-		pr.FormatAmount(net+tax, in.Unit)
+	out.Net = pr.FormatAmount(net, in.Unit)
+	out.Tax = pr.FormatAmount(tax, in.Unit)
+	out.Total = pr.FormatAmount(net+tax, in.Unit)
 	if of, ok := pr.State.Invoices.Invoices.Get(b.Corrects); ok {
 		out.Corrects, out.Cancels = new(invoiceLink(pr, of)), b.Frees
 	}
@@ -260,6 +261,7 @@ func unitPrice(pr *api.Presenter, n int64, fine bool, unit string) string {
 	return price
 }
 
+// FormatBilledTime formats minutes as hours and minutes, such as "7:30". They may be negative.
 func FormatBilledTime(minutes int64) string {
 	if minutes < 0 {
 		return "-" + work.FormatMinutes(-minutes)

@@ -86,6 +86,8 @@ func getCreditDraft(pr *api.Presenter, cmd billing.CreditInvoice) (InvoiceDraft,
 	return out, nil
 }
 
+// PresentInvoiceDraft converts an invoice that is not issued yet, with warnings about what looks wrong. unconfirmed
+// comes from [UnconfirmedWork].
 func PresentInvoiceDraft(pr *api.Presenter, p billing.PreparedInvoice, unconfirmed map[record.ID]int64) InvoiceDraft {
 	c, b := p.Draft.Client, p.Body.Bill
 	in := invoice.Invoice{Supplier: c.ID, Unit: c.Unit, Day: p.Body.Day}

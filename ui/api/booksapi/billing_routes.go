@@ -6,8 +6,8 @@ import (
 	"coop/ui/api"
 )
 
-// BillingCommands lists the commands for billing clients, and for tax.
-var BillingCommands = []api.CommandSpec{
+// billingCommands lists the commands for billing clients, and for tax.
+var billingCommands = []api.CommandSpec{
 	api.DeclareCommand[billing.IssueInvoice]("issue-invoice", "bill a client, as a treasurer"),
 	api.DeclareCommand[billing.IssueInvoices]("issue-invoices", "issue all drafts that are ready, as a treasurer"),
 	api.DeclareCommand[billing.CreditInvoice]("credit-invoice",

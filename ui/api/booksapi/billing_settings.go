@@ -46,6 +46,8 @@ type (
 	}
 )
 
+// GetBillingSetup returns what the co-op prints on its invoices, and its tax rates. It is the handler of
+// [BillingSetupRoute].
 func GetBillingSetup(pr *api.Presenter, _ api.Nothing) (BillingSetup, error) {
 	s, tax := pr.State.Invoices.Setup(), pr.State.Invoices.Tax()
 	out := BillingSetup{

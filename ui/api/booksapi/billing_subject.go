@@ -12,6 +12,7 @@ import (
 	"coop/ui/api/internal/ical"
 )
 
+// BillingSubject returns the [api.Subject] for clients' invoices and tax returns.
 func BillingSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"billing/"},
@@ -89,5 +90,19 @@ func (t BillingTerms) Cells() []api.Cell {
 		api.ColumnSpec{Name: "client", Title: "Client"}.With(t.Client), api.ItemsColumn.With(prices),
 		api.UnitColumn.With(t.Unit),
 		api.ForPrograms("tax", t.Tax), api.ForPrograms("inclusive", t.Inclusive),
+	}
+}
+
+func taxReturnRows(pr *api.Presenter, p *api.RowPage) error {
+	rank := func(r invoice.Return) int64 { return int64(r.Filed.Days.First) }
+	return api.AddRows(p, pr.State.Invoices.Returns, rank, func(r invoice.Return) TaxReturn { return taxReturn(pr, r) })
+}
+
+func (r TaxReturn) Cells() []api.Cell {
+	return []api.Cell{
+		api.ColumnSpec{Name: "from", Title: "First day"}.With(r.From),
+		api.ColumnSpec{Name: "until", Title: "Last day"}.With(r.Until),
+		api.AmountColumn.With(r.Total), api.UnitColumn.With(r.Unit), api.ForPrograms("basis", r.Basis),
+		api.IDColumn.With(r.ID),
 	}
 }

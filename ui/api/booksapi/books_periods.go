@@ -12,6 +12,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
+	"coop/crdt/rules/proposal"
 	"coop/node/service/books"
 	"coop/node/view"
 	"coop/ui/api"
@@ -181,6 +182,28 @@ func describePeriodAccount(pr *api.Presenter, p period.Period, k ledger.AccountK
 		Purchases: amount(f.Purchases), Deals: amount(f.Deals), Levies: amount(levies),
 		Kind: string(pr.State.Ledger.KindOf(k.Owner)),
 	}
+}
+
+// CarriedBalance is a balance that a proposal carries over from another program.
+type CarriedBalance struct {
+	Who    api.Who `json:"who"`
+	Key    string  `json:"key"`    // identifies the account in that program
+	Amount string  `json:"amount"` // negative for a debt
+	Unit   string  `json:"unit"`
+}
+
+// ProposedBalances returns the opening balances in an effect that the user may see, or nil if it has none.
+func ProposedBalances(pr *api.Presenter, e proposal.Effect) (all []CarriedBalance) {
+	if e.Kind != proposal.EffectBalances {
+		return nil
+	}
+	b, sees := proposal.BodyOf[period.BalancesBody](e), pr.SeesBalancesIn(e)
+	for _, o := range b.Balances {
+		if sees(o.Account) {
+			all = append(all, CarriedBalance{pr.Who(o.Account), o.Key, pr.FormatAmount(o.Amount, b.Unit), b.Unit})
+		}
+	}
+	return all
 }
 
 // personOrUser resolves a name or an ID prefix. Empty text means the user, even after they have left.

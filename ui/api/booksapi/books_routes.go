@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// BooksCommands lists the commands for levies, periods and shares.
-var BooksCommands = []api.CommandSpec{
+// booksCommands lists the commands for levies, periods and shares.
+var booksCommands = []api.CommandSpec{
 	api.DeclareCommand[books.ProposePeriods]("propose-periods",
 		"propose the start and length of the accounting periods"),
 	api.DeclareCommand[books.ClosePeriod]("close-period", "state that the open period is over, as a teller"),

@@ -5,6 +5,7 @@ import (
 	"coop/ui/api"
 )
 
+// BooksSubject returns the [api.Subject] for levies, periods, shares and dividends.
 func BooksSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"period/", "share/"},

@@ -151,8 +151,8 @@ func bookEntry(pr *api.Presenter, id record.ID) BookEntry {
 	}
 	if l, ok := s.Bank.LineOf(id); ok {
 		other, purpose = l.Versions[0].Other, s.Bank.PurposeOf(l.Key)
-		out.PayoutTo, out.By = payoutRecipient(pr, l.Versions[0].Payout),
-			signedBy(pr, l.Versions[0].By, l.Versions[1].By)
+		out.PayoutTo = payoutRecipient(pr, l.Versions[0].Payout)
+		out.By = signedBy(pr, l.Versions[0].By, l.Versions[1].By)
 	} else if booked.Cancelled() {
 		out.Status = string(bank.StatusReversed)
 	}

@@ -22,8 +22,8 @@ var (
 	})
 )
 
-// CategoryCommands lists the commands for categories, entries and corrections.
-var CategoryCommands = []api.CommandSpec{
+// categoryCommands lists the commands for categories, entries and corrections.
+var categoryCommands = []api.CommandSpec{
 	api.DeclareCommand[accounts.AddCategory]("add-category", "add a category to the books, as a treasurer"),
 	api.DeclareCommand[accounts.EditCategory]("edit-category", "rename, number or hide a category, as a treasurer"),
 	api.DeclareCommand[banking.AddBookEntry]("add-book-entry", "sign an entry between two categories, as a treasurer"),

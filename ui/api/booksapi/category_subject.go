@@ -8,6 +8,7 @@ import (
 	"coop/ui/api"
 )
 
+// CategorySubject returns the [api.Subject] for categories, entries and corrections.
 func CategorySubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"category/", "entry/"},

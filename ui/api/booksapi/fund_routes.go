@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// FundCommands lists the commands for expense claims, budget rounds, bills and journal entries.
-var FundCommands = []api.CommandSpec{
+// fundCommands lists the commands for expense claims, budget rounds, bills and journal entries.
+var fundCommands = []api.CommandSpec{
 	api.DeclareCommand[payments.ClaimExpense]("claim-expense", "ask the co-op to pay an expense"),
 	api.DeclareCommand[payments.ApproveExpense]("approve-expense", "approve someone else's expense claim"),
 	api.DeclareCommand[payments.RefuseExpense]("refuse-expense", "refuse an expense claim"),

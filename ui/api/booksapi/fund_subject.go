@@ -10,6 +10,7 @@ import (
 	"coop/ui/api"
 )
 
+// FundSubject returns the [api.Subject] for funds, expense claims, budget rounds, bills and journal entries.
 func FundSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"expense/", "round/", "journal/", fund.KindBill, fund.KindJournal},

@@ -300,8 +300,8 @@ func wholeInvoice(pr *api.Presenter, trial *coop.Trial, id record.ID) InvoiceRes
 	if in.IsDirect() {
 		out.Summaries, out.Balance = []InvoiceSummary{}, new(partyBalance(pr, in.Supplier, in.Unit))
 		out.Held = pr.Localize(orders.HeldBack(trial.Acts(), in.ID, in.Supplier, in.Unit))
-		out.Late, out.Doubt = pr.Localize(years.ChangesLate(pr.View, in.ID, in.Day)),
-			pr.Localize(orders.InvoiceDoubt(pr.View, in, false))
+		out.Late = pr.Localize(years.ChangesLate(pr.View, in.ID, in.Day))
+		out.Doubt = pr.Localize(orders.InvoiceDoubt(pr.View, in, false))
 	}
 	out.Held = cmp.Or(pr.Localize(debts.HeldWithdrawal(pr.State, in)), out.Held)
 	for version := range trial.Acts().Invoices.Versions(in) {

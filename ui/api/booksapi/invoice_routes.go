@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// InvoiceCommands lists the commands for suppliers' invoices.
-var InvoiceCommands = []api.CommandSpec{
+// invoiceCommands lists the commands for suppliers' invoices.
+var invoiceCommands = []api.CommandSpec{
 	api.DeclareCommand[orders.EnterInvoice]("enter-invoice",
 		"enter or correct an invoice or a credit note, as a buyer"),
 	api.DeclareCommand[orders.BookInvoice]("book-invoice", "enter or correct a received or issued invoice"),

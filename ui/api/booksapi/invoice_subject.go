@@ -5,6 +5,7 @@ import (
 	"coop/ui/api"
 )
 
+// InvoiceSubject returns the [api.Subject] for suppliers' invoices.
 func InvoiceSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"invoice/"},

@@ -116,6 +116,50 @@ func PresentAccounts(pr *api.Presenter, q AccountRequest) (out AccountsResponse,
 	return out, nil
 }
 
+// totals sums the accounts of each unit.
+func totals(pr *api.Presenter) (all []Total) {
+	for _, u := range pr.State.People.Units {
+		sum, around := int64(0), int64(0)
+		for key, a := range pr.State.Ledger.Accounts.All() {
+			if key.Unit == u.Code {
+				sum += a.Balance
+				around += max(a.Balance, 0)
+			}
+		}
+		all = append(all, Total{u.Code, ledger.FormatAmount(sum, u), ledger.FormatAmount(around, u)})
+	}
+	return all
+}
+
+// Balances returns an owner's balance in each of the co-op's units.
+func Balances(pr *api.Presenter, who record.ID) []Balance {
+	out := []Balance{}
+	for _, u := range pr.State.People.Units {
+		out = append(out, presentBalance(pr, ledger.AccountKey{Unit: u.Code, Owner: who}, u))
+	}
+	return out
+}
+
+func presentBalance(pr *api.Presenter, key ledger.AccountKey, u member.Unit) Balance {
+	a := pr.State.Ledger.Account(key)
+	return Balance{
+		Who: pr.Who(key.Owner), Standing: pr.MembershipStatus(key.Owner), Unit: u.Code,
+		Balance: ledger.FormatAmount(a.Balance, u), Sum: pr.FormatSum(a.Balance, u.Code),
+		Reserved:  ledger.FormatAmount(a.Reserved, u),
+		Committed: ledger.FormatAmount(pr.State.Committed.Ledger.Account(key).Balance, u),
+		Limit:     ledger.FormatAmount(pr.State.Ledger.Limit(pr.State.People, key), u),
+		Available: ledger.FormatAmount(payments.CanPay(pr.View, key), u),
+		Awaited:   pr.State.People.Awaited.Has(key.Owner),
+		Moved:     lastMovement(pr, key),
+	}
+}
+
+// lastMovement returns the time of an account's last entry, or nil.
+func lastMovement(pr *api.Presenter, k ledger.AccountKey) *time.Time {
+	last, _ := pr.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: pr.State.Ledger.Account(k).Entries - 1})
+	return api.OptionalTime(last.Time)
+}
+
 // PresentBudgets returns a page of budget lines, grouped by proposal.
 func PresentBudgets(pr *api.Presenter, q BudgetsRequest) (out BudgetsResponse, err error) {
 	out.Budgets = []Budget{}
@@ -152,49 +196,7 @@ func PresentBudgets(pr *api.Presenter, q BudgetsRequest) (out BudgetsResponse, e
 	return out, nil
 }
 
-// totals sums the accounts of each unit.
-func totals(pr *api.Presenter) (all []Total) {
-	for _, u := range pr.State.People.Units {
-		sum, around := int64(0), int64(0)
-		for key, a := range pr.State.Ledger.Accounts.All() {
-			if key.Unit == u.Code {
-				sum += a.Balance
-				around += max(a.Balance, 0)
-			}
-		}
-		all = append(all, Total{u.Code, ledger.FormatAmount(sum, u), ledger.FormatAmount(around, u)})
-	}
-	return all
-}
-
-func Balances(pr *api.Presenter, who record.ID) []Balance {
-	out := []Balance{}
-	for _, u := range pr.State.People.Units {
-		out = append(out, presentBalance(pr, ledger.AccountKey{Unit: u.Code, Owner: who}, u))
-	}
-	return out
-}
-
-func presentBalance(pr *api.Presenter, key ledger.AccountKey, u member.Unit) Balance {
-	a := pr.State.Ledger.Account(key)
-	return Balance{
-		Who: pr.Who(key.Owner), Standing: pr.MembershipStatus(key.Owner), Unit: u.Code,
-		Balance: ledger.FormatAmount(a.Balance, u), Sum: pr.FormatSum(a.Balance, u.Code),
-		Reserved:  ledger.FormatAmount(a.Reserved, u),
-		Committed: ledger.FormatAmount(pr.State.Committed.Ledger.Account(key).Balance, u),
-		Limit:     ledger.FormatAmount(pr.State.Ledger.Limit(pr.State.People, key), u),
-		Available: ledger.FormatAmount(payments.CanPay(pr.View, key), u),
-		Awaited:   pr.State.People.Awaited.Has(key.Owner),
-		Moved:     lastMovement(pr, key),
-	}
-}
-
-// lastMovement returns the time of an account's last entry, or nil.
-func lastMovement(pr *api.Presenter, k ledger.AccountKey) *time.Time {
-	last, _ := pr.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: pr.State.Ledger.Account(k).Entries - 1})
-	return api.OptionalTime(last.Time)
-}
-
+// PresentBudget converts a budget line for a response.
 func PresentBudget(pr *api.Presenter, key ledger.BudgetKey, b ledger.Budget) Budget {
 	amount := func(n int64) string { return pr.FormatAmount(n, b.Line.Unit) }
 	p, _ := pr.State.Proposals.Proposals.Get(key.Proposal)

@@ -5,7 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-var PaymentCommands = []api.CommandSpec{
+// paymentCommands lists the commands for payments and payment requests.
+var paymentCommands = []api.CommandSpec{
 	api.DeclareCommand[payments.Pay]("pay", "pay a person or the treasury"),
 	api.DeclareCommand[payments.Request]("request", "request a payment"),
 	api.DeclareCommand[payments.Accept]("accept", "accept a payment, or pay a request"),
@@ -17,6 +18,7 @@ var PaymentCommands = []api.CommandSpec{
 	api.DeclareCommand[payments.PayInstalment]("pay-instalment", "pay the next instalment of an approved expense"),
 }
 
+// The endpoints for accounts, budgets and payments.
 var (
 	AccountsRoute = api.DeclareQuery(PresentAccounts, api.Route[AccountRequest, AccountsResponse]{
 		Path: "accounts", Guests: true, Screen: screenAccounts,

@@ -6,6 +6,7 @@ import (
 	"coop/ui/api"
 )
 
+// LedgerSubject returns the [api.Subject] for balances, payments and budgets.
 func LedgerSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{

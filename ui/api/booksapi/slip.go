@@ -13,7 +13,8 @@ import (
 	"coop/ui/api"
 )
 
-var SlipCommands = []api.CommandSpec{
+// slipCommands lists the commands for paper slips.
+var slipCommands = []api.CommandSpec{
 	api.DeclareCommand[payments.EnterSlips]("enter-slips", "enter payments from paper slips, each with its day"),
 	api.DeclareCommand[payments.AcceptSlips]("accept-slips", "accept several payments and requests, also for others"),
 }
@@ -130,6 +131,7 @@ func listedAt(pr *api.Presenter, p ledger.Payment) int64 {
 	return p.Time
 }
 
+// DoubtEntered returns the warnings about the slips that cmd would enter. v must show the state before cmd.
 func DoubtEntered(v *view.View, cmd payments.EnterSlips) []*reason.Reason {
 	plan, _ := cmd.Plan(v)
 	all := plan.Warnings
@@ -141,6 +143,7 @@ func DoubtEntered(v *view.View, cmd payments.EnterSlips) []*reason.Reason {
 	return all
 }
 
+// DoubtAccepted returns the doubts about waiting slips, given by ID or prefix, that may have been paid in another way.
 func DoubtAccepted(v *view.View, list ...string) (all []*reason.Reason) {
 	for _, typed := range list {
 		p, _ := view.FindPayment(v.State, typed)

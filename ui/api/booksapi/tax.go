@@ -99,6 +99,7 @@ func taxedAmount(pr *api.Presenter, t invoice.Taxed, unit string) TaxedAmount {
 	}
 }
 
+// TaxedAmounts converts the amounts at each tax rate for a response.
 func TaxedAmounts(pr *api.Presenter, taxes []invoice.Taxed, unit string) []TaxedAmount {
 	return api.ConvertAll(taxes, func(t invoice.Taxed) TaxedAmount { return taxedAmount(pr, t, unit) })
 }

@@ -110,17 +110,3 @@ func (out *TaxReportResponse) addReturns(
 		out.Warnings = append(out.Warnings, pr.Localize(reason.New("tax/unrecorded", (days.First-1).String())))
 	}
 }
-
-func taxReturnRows(pr *api.Presenter, p *api.RowPage) error {
-	rank := func(r invoice.Return) int64 { return int64(r.Filed.Days.First) }
-	return api.AddRows(p, pr.State.Invoices.Returns, rank, func(r invoice.Return) TaxReturn { return taxReturn(pr, r) })
-}
-
-func (r TaxReturn) Cells() []api.Cell {
-	return []api.Cell{
-		api.ColumnSpec{Name: "from", Title: "First day"}.With(r.From),
-		api.ColumnSpec{Name: "until", Title: "Last day"}.With(r.Until),
-		api.AmountColumn.With(r.Total), api.UnitColumn.With(r.Unit), api.ForPrograms("basis", r.Basis),
-		api.IDColumn.With(r.ID),
-	}
-}

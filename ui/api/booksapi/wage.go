@@ -263,9 +263,10 @@ func wagePaid(pr *api.Presenter, l payroll.PayList, worker record.ID) int64 {
 // paySums holds [PayFigures] as numbers.
 type paySums struct{ minutes, leave, sick, earlier, earned, gross, net, employer, advance, left, paid, due int64 }
 
-func (x *paySums) add(slip wage.Slip, cmd payroll.Work, left, paid int64) {
+func (x *paySums) add(slip wage.Slip, work payroll.Work, left, paid int64) {
 	*x = paySums{
-		x.minutes + cmd.Minutes, x.leave + cmd.Leave, x.sick + cmd.Sick, x.earlier + cmd.Earlier, x.earned + cmd.Earned,
+		x.minutes + work.Minutes, x.leave + work.Leave, x.sick + work.Sick,
+		x.earlier + work.Earlier, x.earned + work.Earned,
 		x.gross + slip.Gross, x.net + slip.Net, x.employer + slip.Employer, x.advance + slip.Advance, x.left + left,
 		x.paid + paid, x.due + max(0, slip.Net-slip.Advance-paid),
 	}

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// WageCommands lists the commands for workers' pay.
-var WageCommands = []api.CommandSpec{
+// wageCommands lists the commands for workers' pay.
+var wageCommands = []api.CommandSpec{
 	api.DeclareCommand[payroll.ProposePayRate]("propose-pay-rate", "propose a rate of pay"),
 	api.DeclareCommand[payroll.EnterWages]("enter-wages", "enter, correct or cancel a month's pay list"),
 	api.DeclareCommand[payroll.ReviewWages]("review-wages", "sign or discard a month's waiting pay list"),

@@ -14,6 +14,7 @@ import (
 	"coop/ui/words"
 )
 
+// WageSubject returns the [api.Subject] for workers' pay.
 func WageSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"wage/"}, Effects: []string{proposal.EffectPayRate},

@@ -163,6 +163,7 @@ func yearSignatures(pr *api.Presenter, signatures []year.Signature) []YearSignat
 	return all
 }
 
+// ListYears returns the financial years up to today. It is the handler of [YearsRoute].
 func ListYears(pr *api.Presenter, _ api.Nothing) (out YearsResponse, err error) {
 	out.Years = api.AppendEach(out.Years, pr.State.YearEnv().UpTo(pr.Today()), func(y year.Year) FinancialYear {
 		return presentFinancialYear(pr, y)
@@ -192,8 +193,8 @@ func getYear(pr *api.Presenter, q YearRequest) (out YearResponse, err error) {
 	gap := func(g years.Gap) YearGap {
 		return YearGap{g.Kind, pr.Localize(g.What), api.OptionalID(g.About), pr.Item(g.About), g.Unit}
 	}
-	out.Missing, out.Duplicates = api.AppendEach(out.Missing, years.YearGaps(pr.View, y), gap),
-		api.AppendEach(nil, years.YearDuplicates(pr.View, y), gap)
+	out.Missing = api.AppendEach(out.Missing, years.YearGaps(pr.View, y), gap)
+	out.Duplicates = api.AppendEach(nil, years.YearDuplicates(pr.View, y), gap)
 	out.Uncleared = api.AppendEach(nil, years.YearUncleared(pr.View, y), gap)
 	return out, nil
 }

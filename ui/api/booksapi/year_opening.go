@@ -58,7 +58,7 @@ func previewOpening(
 	return out, err
 }
 
-// PreviewOpening returns the balance sheet that w would propose.
+// PreviewOpening returns the balance sheet that cmd would propose.
 func PreviewOpening(pr *api.Presenter, cmd years.ProposeOpening) (OpeningSheetResponse, error) {
 	cmd, warnings, err := ReadOpening(pr, cmd)
 	if err != nil {

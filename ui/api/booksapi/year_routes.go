@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// YearCommands lists the commands for financial years.
-var YearCommands = []api.CommandSpec{
+// yearCommands lists the commands for financial years.
+var yearCommands = []api.CommandSpec{
 	api.DeclareCommand[years.SignYear]("sign-year", "approve the accounts of a financial year, as an auditor"),
 	api.DeclareCommand[years.WithdrawYearSignature]("withdraw-year-signature", "take back that approval"),
 	api.DeclareCommand[years.ProposeOpening]("propose-opening", "propose the opening balance sheet"),

@@ -6,6 +6,7 @@ import (
 	"coop/ui/api"
 )
 
+// YearSubject returns the [api.Subject] for financial years.
 func YearSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"year/"}, Effects: []string{proposal.EffectAccounts, proposal.EffectOpening},

@@ -9,6 +9,12 @@ import (
 	"coop/ui/api"
 )
 
+// BackupRoute is the endpoint for backups.
+var BackupRoute = api.DeclareCall(writeBackup, api.Route[BackupRequest, BackupResponse]{
+	Path: "backup", Acts: true,
+	Does: "write a backup that only the recovery phrase opens",
+})
+
 type (
 	// BackupRequest writes a backup of the data directory.
 	BackupRequest struct {

@@ -22,6 +22,27 @@ import (
 	"coop/ui/api/peopleapi"
 )
 
+// The endpoints for sync files.
+var (
+	HaveRoute = api.DeclareCall(getSyncState, api.Route[api.Nothing, HaveResponse]{
+		Path: "have",
+		Does: "get this computer's sync note, for the writer of a sync file",
+	})
+	// Without a passphrase only the co-op's devices can open the file, so a scheduled job may write one while the keys
+	// are locked, as it may a backup.
+	BundleRoute = api.DeclareDownload(writeBundle, api.Download[BundleRequest]{
+		Path: "bundle",
+		Guarded: func(q BundleRequest) bool {
+			return q.Passphrase != ""
+		},
+		Does: "write records to an encrypted sync file",
+	})
+	ReadBundleRoute = api.DeclareUpload(readBundle, api.Upload[ReadBundleRequest, ReadBundleResponse]{
+		Path: "read-bundle",
+		Does: "read a sync file",
+	})
+)
+
 // BundleRequest selects the contents and the recipients of a sync file.
 type BundleRequest struct {
 	For        string   `json:"for"`        // a member's name or ID prefix; empty for everyone in the co-op
@@ -152,8 +173,8 @@ func readBundle(
 		err = s.Node.Read(ctx, func(v *view.View) {
 			if v.State != nil && v.Joined && came.Why == nil {
 				pr := s.PresenterOf(v)
-				out.JoinRequest, out.DeviceRequest = describePending(pr, came.JoinRequest),
-					describeNewDevice(pr, came.JoinRequest)
+				out.JoinRequest = describePending(pr, came.JoinRequest)
+				out.DeviceRequest = describeNewDevice(pr, came.JoinRequest)
 			}
 		})
 	}
@@ -203,7 +224,7 @@ func lacksInvitation(why reason.Reason) bool {
 }
 
 // syncState also works before the node is admitted, because joining can happen through sync files.
-func syncState(ctx context.Context, s *api.Server, _ api.Nothing) (out HaveResponse, err error) {
+func getSyncState(ctx context.Context, s *api.Server, _ api.Nothing) (out HaveResponse, err error) {
 	out.Others = []api.Seat{}
 	asked := s.Node.Read(ctx, func(v *view.View) {
 		out.Device, out.Records, out.Joined = v.Device, v.Coop.History().Len(), v.Joined

@@ -14,6 +14,22 @@ import (
 	"coop/ui/api"
 )
 
+// The endpoints for health checks, and for overruling the check of the clock.
+var (
+	DoctorRoute = api.DeclareCall(doctor, api.Route[api.Nothing, DoctorResponse]{
+		Path: "doctor", Acts: true,
+		Does: "run the health checks",
+	})
+	DoctorProgressRoute = api.DeclareCall(doctorProgress, api.Route[api.Nothing, DoctorProgressResponse]{
+		Path: "doctor-progress",
+		Does: "get the progress of the health checks",
+	})
+	ClockOKRoute = api.DeclareCall(confirmClock, api.Route[api.Nothing, api.Nothing]{
+		Path: "clock-ok", Acts: true, Guarded: true,
+		Does: "confirm that this computer's clock is right",
+	})
+)
+
 type (
 	// DoctorResponse holds the results of the health checks.
 	DoctorResponse struct {
@@ -204,6 +220,10 @@ func checkClock(v *view.View) (string, *reason.Reason) {
 		return api.CheckUnknown, reason.New("doctor/clock-alone")
 	}
 	return api.CheckWell, reason.New("doctor/clock-same", compared)
+}
+
+func confirmClock(ctx context.Context, s *api.Server, _ api.Nothing) (api.Nothing, error) {
+	return api.Nothing{}, s.Node.ClockOK(ctx)
 }
 
 // checkDocuments compares the documents that changed since the last check with Automerge.

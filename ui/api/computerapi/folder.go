@@ -11,6 +11,18 @@ import (
 	"coop/ui/api"
 )
 
+// The endpoints for the shared folder.
+var (
+	FolderRoute = api.DeclareCall(getFolder, api.Route[api.Nothing, api.FolderResponse]{
+		Path: "folder",
+		Does: "get the shared folder through which this computer syncs",
+	})
+	SetFolderRoute = api.DeclareCall(setFolder, api.Route[SetFolderRequest, api.Nothing]{
+		Path: "set-folder", Acts: true, Guarded: true,
+		Does: "choose the shared folder through which this computer syncs",
+	})
+)
+
 // SetFolderRequest chooses the shared folder through which this computer syncs automatically.
 type SetFolderRequest struct {
 	Path string `json:"path"` // an existing folder; empty to stop
@@ -23,6 +35,7 @@ type Trip struct {
 	Tellers  []api.Seat    `json:"tellers"` // the tellers that are out of reach
 }
 
+// NextTrip returns the trip that a pending vote of the user's needs, or nil.
 func NextTrip(pr *api.Presenter) *Trip {
 	trip, ok := peers.NextTrip(pr.View)
 	if !ok {
@@ -82,7 +95,7 @@ func folderWarning(f view.Folder) *reason.Reason {
 	return nil
 }
 
-func folder(ctx context.Context, s *api.Server, _ api.Nothing) (out api.FolderResponse, err error) {
+func getFolder(ctx context.Context, s *api.Server, _ api.Nothing) (out api.FolderResponse, err error) {
 	if s.Process.SharedFolder == nil {
 		return api.FolderResponse{Problem: api.LocalizeReason(s.PlainSpeaker, reason.New("node/no-network"))}, nil
 	}

@@ -4,7 +4,38 @@ import (
 	"context"
 
 	"coop/ui/api"
-	"coop/ui/api/peopleapi"
+)
+
+// The endpoints for the keys and the recovery phrase.
+var (
+	KeysRoute = api.DeclareQuery(getKeys, api.Route[api.Nothing, KeysResponse]{
+		Path: "keys", Outside: true, Guests: true,
+		Does: "get how the keys are protected",
+	})
+	ProtectRoute = api.DeclareCall(protect, api.Route[ProtectRequest, api.Nothing]{
+		Path: "protect", Acts: true,
+		Does: "change how the keys are protected",
+	})
+	LockRoute = api.DeclareCall(lock, api.Route[api.Nothing, api.Nothing]{
+		Path: "lock", Acts: true,
+		Does: "refuse commands until the passphrase is entered",
+	})
+	UnlockRoute = api.DeclareCall(unlock, api.Route[UnlockRequest, api.Nothing]{
+		Path: "unlock", Acts: true,
+		Does: "unlock the keys with the passphrase",
+	})
+	WordsRoute = api.DeclareCall(getRecoveryPhrase, api.Route[api.Nothing, WordsResponse]{
+		Path: "words",
+		Does: "get the recovery phrase, if it is on this computer",
+	})
+	ForgetWordsRoute = api.DeclareCall(forgetPhrase, api.Route[ForgetWordsRequest, api.Nothing]{
+		Path: "forget-words", Acts: true, Guarded: true,
+		Does: "delete the recovery phrase from this computer",
+	})
+	TrustHomeRoute = api.DeclareCall(trustHome, api.Route[api.Nothing, api.Nothing]{
+		Path: "trust-home", Acts: true, Guarded: true,
+		Does: "confirm that this is the only copy of the data directory",
+	})
 )
 
 type (
@@ -49,9 +80,7 @@ func unlock(_ context.Context, s *api.Server, q UnlockRequest) (api.Nothing, err
 	return api.Nothing{}, s.Node.KeyLock.Unlock(q.Passphrase)
 }
 
-// These handlers pass a request on to the node or the process.
-
-func recoveryPhrase(_ context.Context, s *api.Server, _ api.Nothing) (out WordsResponse, err error) {
+func getRecoveryPhrase(_ context.Context, s *api.Server, _ api.Nothing) (out WordsResponse, err error) {
 	words, err := s.Node.KeyLock.Words()
 	if err == nil {
 		out.Words, out.Asked = words.String(), words.Asked()
@@ -69,17 +98,4 @@ func lock(_ context.Context, s *api.Server, _ api.Nothing) (api.Nothing, error) 
 
 func trustHome(ctx context.Context, s *api.Server, _ api.Nothing) (api.Nothing, error) {
 	return api.Nothing{}, s.Node.TrustHome(ctx)
-}
-
-func confirmClock(ctx context.Context, s *api.Server, _ api.Nothing) (api.Nothing, error) {
-	return api.Nothing{}, s.Node.ClockOK(ctx)
-}
-
-// DevicesResponse lists the user's computers.
-type DevicesResponse struct {
-	Devices []peopleapi.Device `json:"devices"`
-}
-
-func listDevices(pr *api.Presenter, _ api.Nothing) (DevicesResponse, error) {
-	return DevicesResponse{peopleapi.PresentMember(pr, pr.Me).Devices}, nil
 }

@@ -19,6 +19,22 @@ import (
 	"coop/ui/api"
 )
 
+// The endpoints for signed records.
+var (
+	LogRoute = api.DeclareQuery(listRecords, api.Route[LogRequest, LogResponse]{
+		Path: "log",
+		Does: "list records in order of arrival",
+	})
+	FollowRoute = api.DeclareStream(follow, api.Stream[FollowRequest, LogEntry]{
+		Path: "log/follow",
+		Does: "stream records as they arrive, and again when they are committed",
+	})
+	RecordRoute = api.DeclareQuery(getRecord, api.Route[api.IDRequest, RecordResponse]{
+		Path: "record", Guests: true, Screen: screenRecord,
+		Does: "get one record, decoded and raw, and who holds it",
+	})
+)
+
 type (
 	// LogRequest requests records in this node's order of arrival.
 	LogRequest struct {

@@ -16,6 +16,26 @@ import (
 	"coop/ui/api"
 )
 
+// The endpoints for connections to other computers.
+var (
+	PeersRoute = api.DeclareQuery(listPeers, api.Route[api.Nothing, PeersResponse]{
+		Path: "peers", Outside: true, Guests: true,
+		Does: "list the connected peers and the computers that are behind",
+	})
+	SyncRoute = api.DeclareCall(syncNow, api.Route[SyncRequest, SyncResponse]{
+		Path: "sync", Acts: true,
+		Does: "ask peers for changes now",
+	})
+	RelayRoute = api.DeclareCall(setRelay, api.Route[RelayRequest, api.Nothing]{
+		Path: "relay", Acts: true, Guarded: true,
+		Does: "turn relaying for members behind routers on or off",
+	})
+	AllowRoute = api.DeclareCall(allow, api.Route[AllowRequest, api.Nothing]{
+		Path: "allow", Acts: true, Guarded: true,
+		Does: "accept a person's rate-limited records now",
+	})
+)
+
 type (
 	// Peer is a node that is connected to this one.
 	Peer struct {
@@ -105,6 +125,7 @@ func (p Peer) Backlog() int { return backlogSize(p.Received, p.Receiving) }
 // backlogSize bounds left, which is only the peer's claim.
 func backlogSize(received int, left uint64) int { return received + int(min(left, math.MaxInt32)) }
 
+// Peers describes the open sessions with other computers. It also works before the node is admitted.
 func Peers(pr *api.Presenter) []Peer {
 	out := []Peer{}
 	for _, p := range pr.Peers {
@@ -135,6 +156,7 @@ func linksOf(v *view.View) view.Links {
 	return v.Links()
 }
 
+// PresentConnecting lists the co-op's computers with which a connection is being set up.
 func PresentConnecting(pr *api.Presenter) (out []Connecting) {
 	for _, key := range linksOf(pr.View).Connecting {
 		if d, ok := pr.State.People.Devices.Get(key); ok {
@@ -202,8 +224,8 @@ func VersionWarning(pr *api.Presenter) *api.Localized {
 	return pr.Localize(latest.What)
 }
 
-// sync pulls from peers and then counts them.
-func sync(ctx context.Context, s *api.Server, q SyncRequest) (out SyncResponse, err error) {
+// syncNow pulls from peers and then counts them.
+func syncNow(ctx context.Context, s *api.Server, q SyncRequest) (out SyncResponse, err error) {
 	if q.Code != "" {
 		if err = s.Node.SyncByCode(ctx, q.Code); err != nil {
 			return out, err
@@ -231,7 +253,7 @@ type RelayRequest struct {
 	On bool `json:"on"`
 }
 
-func relay(_ context.Context, s *api.Server, q RelayRequest) (api.Nothing, error) {
+func setRelay(_ context.Context, s *api.Server, q RelayRequest) (api.Nothing, error) {
 	if s.Process.SetRelay == nil {
 		return api.Nothing{}, reason.New("node/no-network")
 	}

@@ -14,7 +14,7 @@ import (
 
 // The endpoints for reminders outside the app.
 var (
-	RemindersRoute = api.DeclareCall(reminders, api.Route[api.Nothing, RemindersResponse]{
+	RemindersRoute = api.DeclareCall(getReminders, api.Route[api.Nothing, RemindersResponse]{
 		Path: "reminders",
 		Does: "get the user's settings for reminders outside the app",
 	})
@@ -98,7 +98,7 @@ func ReminderSettings(pr *api.Presenter, s reminder.Settings) RemindersResponse 
 	}
 }
 
-func reminders(ctx context.Context, s *api.Server, _ api.Nothing) (RemindersResponse, error) {
+func getReminders(ctx context.Context, s *api.Server, _ api.Nothing) (RemindersResponse, error) {
 	s.Node.Reminders.Refresh(ctx)
 	return storedReminders(ctx, s)
 }

@@ -12,6 +12,12 @@ import (
 	"coop/ui/api"
 )
 
+// RemoveRoute is the endpoint for deleting the data directory.
+var RemoveRoute = api.DeclareCall(remove, api.Route[RemoveRequest, api.Nothing]{
+	Path: "remove", Acts: true, Guarded: true,
+	Does: "stop the node and delete the co-op and the keys from this computer",
+})
+
 type (
 	// RemoveRequest removes the co-op from this computer. The user's membership does not end.
 	RemoveRequest struct {

@@ -11,6 +11,22 @@ import (
 	"coop/ui/api"
 )
 
+// The endpoints for the tellers.
+var (
+	TellersRoute = api.DeclareQuery(listTellers, api.Route[api.Nothing, TellersResponse]{
+		Path: "tellers", Guests: true,
+		Does: "list the tellers, which confirm payments and votes",
+	})
+	ReplaceTellersRoute = api.DeclareCall(replaceTellers, api.Route[tellers.ReplaceTellers, ForcedChangeResponse]{
+		Path: "replace-tellers", Acts: true,
+		Does: "start a forced change of lost tellers",
+	})
+	SignForcedChangeRoute = api.DeclareCall(signForcedChange, api.Route[tellers.SignForcedChange, ForcedChangeResponse]{
+		Path: "sign-reseat", Acts: true,
+		Does: "inspect or sign a forced change of tellers",
+	})
+)
+
 type (
 	// TellersResponse describes the tellers.
 	TellersResponse struct {
@@ -43,7 +59,7 @@ type (
 		ShutOut *api.Localized `json:"shut_out,omitempty"`
 	}
 
-	// Teller is a computer that confirms operations by committing them to the log, the minutes.
+	// Teller is a computer that confirms operations by committing them to the log.
 	Teller struct {
 		Member    api.Who    `json:"member"`
 		Device    string     `json:"device"`

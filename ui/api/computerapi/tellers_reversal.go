@@ -14,16 +14,17 @@ import (
 	"coop/ui/api/decideapi"
 )
 
+// reversalCommands lists the commands for repairing a reversal.
+var reversalCommands = []api.CommandSpec{
+	api.DeclareCommand[decide.RepeatProposal]("repeat-proposal",
+		"propose a decision again that was lost in a reversal"),
+}
+
 // ReversalsRoute lists what this computer had shown as confirmed before the tellers' log was rewritten.
 var ReversalsRoute = api.DeclareQuery(listReversals, api.Route[api.Nothing, ReversalsResponse]{
 	Path: "reversals", Guests: true,
 	Does: "list the payments and decisions that lost their confirmation on this computer",
 })
-
-var TellerCommands = []api.CommandSpec{
-	api.DeclareCommand[decide.RepeatProposal]("repeat-proposal",
-		"propose a decision again that was lost in a reversal"),
-}
 
 type (
 	// ReversalsResponse lists the reversals that this computer has seen.

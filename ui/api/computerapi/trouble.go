@@ -10,6 +10,18 @@ import (
 	"coop/ui/api"
 )
 
+// The endpoints for reports of conflicts and misbehaviour.
+var (
+	TroublesRoute = api.DeclareQuery(listTroubles, api.Route[api.Nothing, TroublesResponse]{
+		Path: "troubles", Guests: true, Screen: screenTroubles,
+		Does: "list reports of conflicts and misbehaviour",
+	})
+	TroubleRoute = api.DeclareQuery(getTrouble, api.Route[api.IDRequest, Trouble]{
+		Path: "trouble", Guests: true, Screen: screenTrouble,
+		Does: "get one problem report with its signed evidence",
+	})
+)
+
 type (
 	// TroublesResponse lists the reports of conflicts and misbehaviour, latest first.
 	TroublesResponse struct {
@@ -61,7 +73,7 @@ type (
 		Seq       uint64         `json:"seq"`
 		Time      time.Time      `json:"time"`
 		Held      bool           `json:"held"`  // false if a peer only showed its header as proof
-		Batch     int            `json:"batch"` // its batch in the minutes, or 0 if it is not committed
+		Batch     int            `json:"batch"` // its batch in the log, or 0 if it is not committed
 		Says      *api.Localized `json:"says"`
 		Problem   *api.Localized `json:"problem,omitempty"`
 		Header    []byte         `json:"header"`
@@ -142,6 +154,7 @@ func presentTrouble(pr *api.Presenter, t computer.Trouble) Trouble {
 	return out
 }
 
+// SignedRecord converts a record for a response, with the header, body and signature that prove it.
 func SignedRecord(pr *api.Presenter, s computer.Signed) Signed {
 	out := Signed{
 		ID: s.ID, Kind: s.Kind, Key: s.Record.Device, Seq: s.Seq, Time: time.UnixMilli(s.Record.Time).UTC(),

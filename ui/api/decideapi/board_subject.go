@@ -7,6 +7,7 @@ import (
 	"coop/ui/api"
 )
 
+// BoardSubject returns the [api.Subject] for boards and committees.
 func BoardSubject() api.Subject {
 	return api.Subject{
 		Effects: []string{

@@ -15,7 +15,7 @@ import (
 )
 
 // EvidenceResponse is an export with which others can verify a decision, a record or the ledger without a node.
-// See [allapi.Audit].
+// allapi.Audit verifies it.
 type EvidenceResponse struct {
 	Evidence []byte `json:"evidence"`
 }
@@ -26,7 +26,7 @@ const (
 	AboutRecord   = "record "
 )
 
-// CommittedView returns a view of the committed state of a co-op that has no running node.
+// CommittedView returns a presenter for the committed state of a co-op that has no running node.
 func CommittedView(c *coop.Coop, speaker words.Speaker) *api.Presenter {
 	s := *c.State()
 	s.Acts, s.Pending = *s.Committed, nil

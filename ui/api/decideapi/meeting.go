@@ -2,23 +2,22 @@ package decideapi
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strconv"
 	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/listing"
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
-	"coop/node/command"
 	"coop/node/service/decide"
-	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
 	"coop/ui/api/internal/ical"
 	"coop/ui/api/internal/mdfile"
-	"coop/ui/words"
 )
 
 type (
@@ -132,6 +131,44 @@ func listMeetings(pr *api.Presenter, q MeetingsRequest) (out MeetingsResponse, e
 	return out, nil
 }
 
+// searchMeetings yields the meetings that have all the words, latest first.
+func searchMeetings(pr *api.Presenter, words string) iter.Seq[meeting.Meeting] {
+	query := listing.NewQuery(words, "")
+	return func(yield func(meeting.Meeting) bool) {
+		for m := range pr.State.Meetings.Newest() {
+			if (query.Finds(m.Title) || query.Finds(searchedTexts(pr, m)...)) && !yield(m) {
+				return
+			}
+		}
+	}
+}
+
+// searchedTexts returns what members wrote in a meeting's notice and minutes. Final minutes have the signed text,
+// whatever has become of their draft.
+func searchedTexts(pr *api.Presenter, m meeting.Meeting) []string {
+	textAt := func(doc record.ID, version []record.ID) string {
+		if draft, ok := pr.State.Texts.Get(doc); ok && slices.Equal(version, pr.Coop.Library().Version(doc)) {
+			return draft.Text // which saves replaying its edits
+		}
+		text, _ := decide.MeetingText(pr.View, doc, version) // an unreadable text matches nothing
+		return text
+	}
+	minutes, _ := m.Latest()
+	if !m.Final {
+		minutes.Doc, minutes.Version = m.Doc, pr.Coop.Library().Version(m.Doc)
+	}
+	texts := []string{m.Title, m.Place, textAt(m.Doc, m.Agenda), textAt(minutes.Doc, minutes.Version)}
+	addenda, _ := pr.State.Meetings.Addenda.Get(m.ID)
+	for _, a := range addenda.Signed {
+		texts = append(texts, a.Text)
+	}
+	for _, id := range pr.State.Proposals.PollsOfMeeting(m.ID) {
+		p, _ := pr.State.Proposals.Proposals.Get(id)
+		texts = append(texts, p.Title)
+	}
+	return texts
+}
+
 func presentMeetingSummary(pr *api.Presenter, m meeting.Meeting) MeetingSummary {
 	out := MeetingSummary{
 		ID: m.ID, Title: m.Title, Start: *api.OptionalTime(m.Start), Place: m.Place, Status: "upcoming",
@@ -174,15 +211,6 @@ func MeetingOutline(pr *api.Presenter, q api.IDRequest) (Meeting, error) {
 		}
 		return out
 	})
-}
-
-// ProposalTotals is like [ProposalRoute] without the list of votes and the discussion.
-func ProposalTotals(pr *api.Presenter, q api.IDRequest) (Proposal, error) {
-	p, err := view.FindProposal(pr.State, q.ID)
-	if err != nil {
-		return Proposal{}, err
-	}
-	return proposalWithoutVotes(pr, p), nil
 }
 
 func describeMeeting(pr *api.Presenter, q api.IDRequest, describe func(proposal.Proposal) Proposal) (Meeting, error) {
@@ -259,8 +287,8 @@ func fillMeetingTexts(pr *api.Presenter, out *Meeting, m meeting.Meeting) {
 		return MeetingAddendum{a.Record, signed, mdfile.Visible(a.Text), pr.Whos(a.Signers)}
 	}
 	all, _ := pr.State.Meetings.Addenda.Get(m.ID)
-	out.Addenda, out.AddendaWaiting = api.AppendEach(nil, all.Signed, describe),
-		api.AppendEach(nil, all.Waiting, describe)
+	out.Addenda = api.AppendEach(nil, all.Signed, describe)
+	out.AddendaWaiting = api.AppendEach(nil, all.Waiting, describe)
 }
 
 func fillAttendance(pr *api.Presenter, out *Meeting, m meeting.Meeting) {
@@ -306,17 +334,6 @@ func meetingActions(pr *api.Presenter, m meeting.Meeting) []string {
 	return actions
 }
 
-// presentDiscussion returns the comments on a subject in causal order, but only each author's latest 100.
-func presentDiscussion(pr *api.Presenter, about record.ID) []api.Comment {
-	return CommentsOn(pr, about)
-}
-
-// CommentsOn is like [presentDiscussion] for several subjects together.
-func CommentsOn(pr *api.Presenter, subjects ...record.ID) []api.Comment {
-	comments, _ := pr.Comments(subjects...)
-	return comments
-}
-
 // writeMeetingEvents writes the meetings. A new notice or a cancellation raises the sequence number.
 func writeMeetingEvents(w *ical.Writer, pr *api.Presenter) {
 	for m := range pr.State.Meetings.Newest() {
@@ -334,28 +351,4 @@ func writeMeetingEvents(w *ical.Writer, pr *api.Presenter) {
 		more = append(more, "SEQUENCE:"+strconv.Itoa(changes), ical.Moment("DTEND", decide.MeetingEnd(pr.View, m)))
 		w.Event("meeting", m.ID, "DTSTART:"+start.Format(ical.TimeFormat), m.Title, more...)
 	}
-}
-
-// retitledAmendment amends a motion at its meeting. If its title is automatic and was left as it is, the title
-// follows the new amounts.
-type retitledAmendment struct{ decide.AmendItem }
-
-func (cmd retitledAmendment) Records(a *command.Author) ([]command.Unsigned, error) {
-	all, err := cmd.AmendItem.Records(a)
-	if err != nil {
-		return nil, err
-	}
-	b := proposal.SignedBody[proposal.FloorAmendBody](all[len(all)-1].Body)
-	before, _ := a.State.Proposals.Proposals.Get(b.Poll)
-	pr := api.NewPresenter(a.View, words.Speaker{Language: words.English})
-	language := pr.LanguageOfTitle(before)
-	b.Doc, b.Version = before.Doc, before.Version // a new text is not signed yet
-	trial := a.Coop.Trial(a.Device)
-	if language == nil || b.Title != before.Title ||
-		trial.Apply(trial.NextID(), proposal.KindFloorAmend, record.MarshalFields(b)) != nil {
-		return all, nil
-	}
-	after, _ := trial.Acts().Proposals.Proposals.Get(b.Poll)
-	cmd.Title = pr.DescribeEffects(language, after.Effects)
-	return cmd.AmendItem.Records(a)
 }

@@ -17,6 +17,7 @@ import (
 	"coop/crdt/rules/tally"
 	"coop/node/service/decide"
 	"coop/ui/api"
+	"coop/ui/api/internal/mdfile"
 	"coop/ui/words"
 )
 
@@ -148,7 +149,31 @@ func writeMinutes(pr *api.Presenter, q api.IDRequest, evidence []byte) (out Meet
 	return out, nil
 }
 
-// currentMinutes returns the minutes as they are in v.
+// markdown returns the minutes as a Markdown document.
+func (m MeetingMinutes) markdown() string {
+	var w mdfile.Writer
+	w.Heading(1, m.Heading)
+	w.Paragraph(m.Notice + ".")
+	for _, p := range slices.Concat(m.Parts, m.Addenda) {
+		if p.Heading != "" {
+			w.Heading(2, p.Heading)
+		}
+		if p.Text != "" {
+			w.Quote(p.Text)
+		}
+		var facts [][2]string
+		for _, f := range p.Facts {
+			facts = append(facts, [2]string{f.Label, f.Value})
+		}
+		w.Facts(facts)
+		for _, t := range p.Tables {
+			w.Table(t.Head, t.Rows)
+		}
+	}
+	return w.String()
+}
+
+// currentMinutes returns the minutes as they are in the state that pr shows.
 func currentMinutes(pr *api.Presenter, m Meeting) (c minutesCopy) {
 	notes := MinutesPart{Heading: pr.Label(reason.New("meeting/notes")), Text: m.Text}
 	if m.Unread != nil {
@@ -161,7 +186,7 @@ func currentMinutes(pr *api.Presenter, m Meeting) (c minutesCopy) {
 		c.head = append(c.head, notes)
 	}
 	for _, poll := range m.Polls {
-		c.polls = append(c.polls, describeCommittedPoll(pr, poll.ID))
+		c.polls = append(c.polls, copyPoll(pr, poll.ID))
 	}
 	c.signatures = minutesSignatures(pr, m)
 	return c

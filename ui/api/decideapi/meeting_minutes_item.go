@@ -174,7 +174,7 @@ func standingOf(shown Proposal) []any {
 }
 
 // causeOfAddendum says why an item differs from the signed minutes, in which it may be missing.
-func causeOfAddendum(was, now committedPoll) *reason.Reason {
+func causeOfAddendum(was, now pollCopy) *reason.Reason {
 	before, after := cmp.Or(was.item, &AgendaItem{}), now.item
 	switch {
 	case before.Count != nil && after.Count == nil:

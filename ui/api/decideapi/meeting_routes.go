@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// MeetingCommands lists the commands for meetings, discussions and outcomes.
-var MeetingCommands = []api.CommandSpec{
+// meetingCommands lists the commands for meetings, discussions and outcomes.
+var meetingCommands = []api.CommandSpec{
 	api.DeclareCommand[decide.CallMeeting]("call-meeting", "give notice of a meeting, with its agenda"),
 	api.DeclareCommand[decide.AttendMeeting]("attend-meeting", "record or withdraw the user's attendance at a meeting"),
 	api.DeclareCommand[decide.AppointOfficers]("appoint-officers", "replace the chair or the secretary of a meeting"),
@@ -18,6 +18,23 @@ var MeetingCommands = []api.CommandSpec{
 	api.DeclareCommand[decide.Reply]("reply", "reply to a comment"),
 	api.DeclareCommand[decide.React]("react", "set or remove the user's reaction to a comment"),
 	api.DeclareCommand[decide.ReportOutcome]("report-outcome", "report how far a decision has been carried out"),
+}
+
+// roomCommands lists the commands for votes at meetings.
+var roomCommands = []api.CommandSpec{
+	api.DeclareCommand[decide.MoveMeeting]("move-meeting", "change the time, place, title or agenda of a meeting"),
+	api.DeclareCommand[decide.ConcludeItem]("conclude-item",
+		"end a meeting's vote in the app, as its chair or secretary"),
+	api.DeclareCommand[decide.AmendItem]("amend-item", "record a meeting's amendment to a motion").
+		PreparedBy(withLanguageChecks),
+	api.DeclareCommand[decide.PostponeItem]("postpone-item", "take a proposal off an agenda, or to another meeting"),
+	api.DeclareCommand[decide.ReorderItem]("reorder-item", "move a proposal within its meeting's agenda"),
+	api.DeclareCommand[decide.NominateCandidate]("nominate-candidate", "add or withdraw a candidate at a meeting"),
+	api.DeclareCommand[decide.VoteByProxy]("vote-by-proxy", "cast a separate ballot for the grantor of a proxy"),
+	api.DeclareCommand[decide.SignAttendance]("sign-attendance", "sign who is in a meeting's room, as a scrutineer"),
+	api.DeclareCommand[decide.SignCount]("sign-count", "sign the votes cast in a meeting's room, as a scrutineer"),
+	api.DeclareCommand[decide.DemandVote]("demand-vote", "demand a vote in the app in place of one in the room"),
+	api.DeclareCommand[decide.WitnessCount]("witness-count", "confirm a disputed count, or a board's decision"),
 }
 
 // The endpoints for meetings and outcomes, other than commands.
@@ -46,5 +63,9 @@ var (
 	OutcomeRoute = api.DeclareQuery(getOutcome, api.Route[api.IDRequest, Outcome]{
 		Path: "outcome", Guests: true,
 		Does: "get the owner, progress and reports of a decision",
+	})
+	MeetingNoticeRoute = api.DeclareQuery(getMeetingNotice, api.Route[api.IDRequest, MeetingNotice]{
+		Path: "meeting-notice", Guests: true,
+		Does: "get the notice of a meeting, to print or to send",
 	})
 )

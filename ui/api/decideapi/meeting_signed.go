@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coop/crdt/coop"
+	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -23,12 +24,12 @@ import (
 // minutesCopy is the text of a meeting's minutes in one state of the co-op.
 type minutesCopy struct {
 	head       []MinutesPart // everything before the polls
-	polls      []committedPoll
+	polls      []pollCopy
 	signatures MinutesPart
 }
 
-// committedPoll is one poll in a [minutesCopy].
-type committedPoll struct {
+// pollCopy is one poll in a [minutesCopy].
+type pollCopy struct {
 	id   record.ID
 	part MinutesPart
 	// hashes of its votes and of its status, which do not depend on names or on the language
@@ -37,20 +38,20 @@ type committedPoll struct {
 	item *AgendaItem // nil unless it is [AgendaItem.Declared]
 }
 
-func (c minutesCopy) poll(id record.ID) (committedPoll, bool) {
-	i := slices.IndexFunc(c.polls, func(p committedPoll) bool { return p.id == id })
+func (c minutesCopy) poll(id record.ID) (pollCopy, bool) {
+	i := slices.IndexFunc(c.polls, func(p pollCopy) bool { return p.id == id })
 	if i < 0 {
-		return committedPoll{}, false
+		return pollCopy{}, false
 	}
 	return c.polls[i], true
 }
 
-func describeCommittedPoll(pr *api.Presenter, id record.ID) committedPoll {
+func copyPoll(pr *api.Presenter, id record.ID) pollCopy {
 	s := pr.State.Proposals
 	p, _ := s.Proposals.Get(id)
 	poll, r := s.PollOf(id), currentCount(pr, p)
 	hash := func(facts ...any) record.ID { return record.DomainDerived.Hash(record.Marshal(facts)) }
-	shown, out := FullProposal(pr, p), committedPoll{id: id, votes: hash(r.First.Votes, r.First.Totals, poll.Revision)}
+	shown, out := FullProposal(pr, p), pollCopy{id: id, votes: hash(r.First.Votes, r.First.Totals, poll.Revision)}
 	if poll.Declared.Applies {
 		out.part, out.status, out.item = minutesDeclaredItem(pr, p, shown), hash(standingOf(shown)...), shown.Item
 	} else {
@@ -92,7 +93,7 @@ func finalSince(pr *api.Presenter, signed minutesCopy, m Meeting) *reason.Reason
 }
 
 // dateStatus rewords the status of a provisional result, so that signed minutes are still true once it is final.
-func (p *committedPoll) dateStatus(then *api.Presenter) {
+func (p *pollCopy) dateStatus(then *api.Presenter) {
 	if p.item == nil || (p.item.Stage != "counted" && p.item.Stage != "closing") {
 		return
 	}
@@ -223,7 +224,7 @@ func minutesAddenda(pr *api.Presenter, m Meeting, signed minutesCopy) (all []Min
 	var dated []addendum
 	for _, shown := range m.Polls {
 		was, _ := signed.poll(shown.ID)
-		now := describeCommittedPoll(pr, shown.ID)
+		now := copyPoll(pr, shown.ID)
 		if now.votes == was.votes && now.status == was.status {
 			continue
 		} else if now.votes == was.votes {
@@ -270,4 +271,28 @@ func lastChangeOf(pr *api.Presenter, id record.ID) time.Time {
 		latest = max(latest, vote.Time)
 	}
 	return time.UnixMilli(latest)
+}
+
+// MinutesChanges says how a meeting's minutes differ from those that an officer has signed.
+type MinutesChanges struct {
+	Text    []api.Change `json:"text"`
+	Added   []api.Who    `json:"added"`   // to the list of those present
+	Removed []api.Who    `json:"removed"` // from that list
+}
+
+// changesSince compares what s has signed with a text and a list. It returns nil if the signed text cannot be read.
+func changesSince(pr *api.Presenter, s meeting.Signature, text string, present []record.ID) *MinutesChanges {
+	signed, err := decide.MeetingText(pr.View, s.Doc, s.Version)
+	if err != nil {
+		return nil
+	}
+	onlyIn := func(list, other []record.ID) []api.Who {
+		isInOther := func(id record.ID) bool { return slices.Contains(other, id) }
+		return append([]api.Who{}, pr.Whos(slices.DeleteFunc(slices.Clone(list), isInOther))...)
+	}
+	return &MinutesChanges{
+		Text:    api.DescribeChanges(document.Between(signed, text)),
+		Added:   onlyIn(present, s.Present),
+		Removed: onlyIn(s.Present, present),
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"coop/ui/api"
 )
 
+// MeetingSubject returns the [api.Subject] for meetings and outcomes.
 func MeetingSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"meeting/", "room/"},

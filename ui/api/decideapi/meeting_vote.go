@@ -459,8 +459,8 @@ func (i itemView) actions(out *AgendaItem) []string {
 	me := i.Me.ID
 	m, _ := i.State.Meetings.Meetings.Get(i.poll.Meeting)
 	sitting, waiting := out.Meeting.Status == "unsigned", out.Stage == "waiting"
-	presides, nominations := sitting && waiting && m.Signs(me),
-		s.TakesNominations(i.p) && !decide.VotingStopped(i.Presenter.View, i.p)
+	presides := sitting && waiting && m.Signs(me)
+	nominations := s.TakesNominations(i.p) && !decide.VotingStopped(i.Presenter.View, i.p)
 	counts := sitting && ((waiting && !i.item.Concluded() && out.AppOnly == nil) || out.Stage == "counted") &&
 		i.item.Demanded == record.ID{} && s.CheckScrutineer(people, me, i.p) == nil
 	if i.poll.Declared.Applies {

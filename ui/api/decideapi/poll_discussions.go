@@ -68,3 +68,10 @@ func getDiscussion(pr *api.Presenter, q api.IDRequest) (Discussion, error) {
 	out.Comments = slices.DeleteFunc(out.Comments, func(other api.Comment) bool { return other.ID == c.ID })
 	return out, nil
 }
+
+// CommentsOn returns the comments on some subjects in causal order, but only each author's latest
+// [api.MaxCommentsPerAuthor].
+func CommentsOn(pr *api.Presenter, subjects ...record.ID) []api.Comment {
+	comments, _ := pr.Comments(subjects...)
+	return comments
+}

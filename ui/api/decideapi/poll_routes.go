@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// PollCommands lists the commands for polls.
-var PollCommands = []api.CommandSpec{
+// pollCommands lists the commands for polls.
+var pollCommands = []api.CommandSpec{
 	api.DeclareCommand[decide.CastBallot]("cast-ballot", "cast or change a ballot in a poll of any type"),
 	api.DeclareCommand[decide.ProposeAmendment]("propose-amendment", "propose another text for an open motion"),
 	api.DeclareCommand[decide.AcceptAmendment]("accept-amendment", "accept an amendment to the user's motion"),

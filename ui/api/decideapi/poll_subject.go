@@ -9,6 +9,7 @@ import (
 	"coop/ui/api"
 )
 
+// PollSubject returns the [api.Subject] for proposals, polls, drafts, proxies and elected roles.
 func PollSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"proposal/", "vote/", "poll/", "proxy/", "text/", "secret/", "key/"},

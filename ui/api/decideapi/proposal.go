@@ -2,15 +2,12 @@ package decideapi
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
@@ -25,7 +22,6 @@ import (
 	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
-	"coop/ui/api/marketapi"
 )
 
 type (
@@ -156,39 +152,6 @@ type (
 		Poll *Poll  `json:"poll,omitempty"` // absent under rules version 1
 	}
 
-	// Effect is a change that a proposal makes when it passes.
-	Effect struct {
-		Kind string         `json:"kind"`
-		Does *api.Localized `json:"does"`          // a sentence that describes the change
-		Who  []api.Who      `json:"who,omitempty"` // the people it concerns
-		// the new tellers' computers, one for each person concerned
-		Keys   []record.Key  `json:"keys,omitempty"`
-		Name   string        `json:"name,omitempty"`   // the name of a role or of a clause of the bylaws
-		On     bool          `json:"on,omitempty"`     // whether the role is assigned rather than removed
-		Amount string        `json:"amount,omitempty"` // an amount of the unit, or a clause's numeric value
-		Unit   string        `json:"unit,omitempty"`
-		Parts  uint32        `json:"parts,omitempty"` // the number of instalments of a budget
-		Days   uint32        `json:"days,omitempty"`  // the days between instalments
-		Text   string        `json:"text,omitempty"`
-		Of     *api.Decision `json:"of,omitempty"`     // the proposal whose budget line ends
-		Doc    *record.ID    `json:"doc,omitempty"`    // the listing or comment to erase, if it exists
-		Erases string        `json:"erases,omitempty"` // its author and first words, until it is erased
-		// the verification code of a recovery request; only when one proposal is requested
-		Words  string         `json:"words,omitempty"`
-		Failed *api.Localized `json:"failed,omitempty"` // why the change could not be applied
-
-		MoreWho int `json:"more_who,omitempty"` // how many people a brief list leaves out of who and does
-
-		Bank     *booksapi.BankDetails      `json:"bank,omitempty"`     // where members would send their top-ups
-		Balances []booksapi.CarriedBalance  `json:"balances,omitempty"` // the balances from another program
-		Accounts *booksapi.ProposedAccounts `json:"accounts,omitempty"` // the year that it would adopt
-		Opening  *booksapi.OpeningSheet     `json:"opening,omitempty"`  // the opening balance sheet
-		// what it would change, until the co-op has those rules
-		Upgrade *Upgrade `json:"upgrade,omitempty"`
-
-		Seats []api.Seat `json:"seats,omitempty"` // the computers in keys, with their names and owners
-	}
-
 	// Vote is one vote by a member.
 	Vote struct {
 		ID       record.ID      `json:"id"`
@@ -204,20 +167,6 @@ type (
 		Ballot *Ballot `json:"ballot,omitempty"`
 		// whether a board's chair and secretary recorded it from the room. Its ID is then that of their signature
 		Recorded bool `json:"recorded,omitempty"`
-	}
-
-	// Draft is a text that all members can edit. Only its id, title and owner appear in lists.
-	Draft struct {
-		ID      record.ID   `json:"id"`
-		Title   string      `json:"title"`
-		Text    string      `json:"text,omitempty"` // the current text
-		Owner   api.Who     `json:"owner"`
-		Version []record.ID `json:"version,omitempty"` // the records that identify the current version
-		// passages with conflicting edits. The text contains both wordings until someone edits the
-		// passage
-		Apart []api.Apart `json:"apart,omitempty"`
-		// the latest proposal that uses it and was not withdrawn
-		Proposal *api.Decision `json:"proposal,omitempty"`
 	}
 )
 
@@ -243,18 +192,9 @@ type (
 		Effects []string `json:"effects,omitempty"` // each as KIND:DETAILS, as when opening a proposal
 		Days    int      `json:"days,omitempty"`    // the voting period; 0 uses the default of the bylaws
 	}
-	// DraftsRequest requests a page of drafts that have not been proposed.
-	DraftsRequest struct {
-		api.Page
-		Search string `json:"search,omitempty"` // words that must all occur in the title or text
-	}
-	// DraftsResponse is a page of drafts.
-	DraftsResponse struct {
-		Drafts []Draft `json:"drafts"`
-		Next   string  `json:"next,omitempty"`
-	}
 )
 
+// PresentProposals returns a page of proposals. It is the handler of [ProposalsRoute].
 func PresentProposals(pr *api.Presenter, q ProposalsRequest) (out ProposalsResponse, err error) {
 	page, err := api.NewPager(q.Page, api.RankedID.Compare, func(typed string) (api.RankedID, error) {
 		p, err := view.FindProposal(pr.State, typed)
@@ -303,40 +243,7 @@ func targetsMember(p proposal.Proposal, m member.Member) bool {
 	})
 }
 
-// listDrafts returns a page of the texts that have not been proposed.
-func listDrafts(pr *api.Presenter, q DraftsRequest) (out DraftsResponse, err error) {
-	byID := func(a, b proposal.Text) int { return a.ID.Compare(b.ID) }
-	page, err := api.NewPager(q.Page, byID, api.FindIn(pr, view.FindText))
-	if err != nil {
-		return out, err
-	}
-	proposed := decide.ProposalsByText(pr.View)
-	query := listing.NewQuery(q.Search, "")
-	for _, t := range pr.State.Texts.All() {
-		_, gone := proposed[t.ID]
-		if !gone && !pr.State.Meetings.Drafts.Has(t.ID) && pr.SeesText(t.ID) && query.Finds(t.Title, t.Text) {
-			page.Offer(t)
-		}
-	}
-	row := func(t proposal.Text) Draft { return Draft{ID: t.ID, Title: t.Title, Owner: pr.Who(t.Owner)} }
-	out.Drafts, out.Next = api.ConvertPage(page, row, func(row Draft) record.ID { return row.ID })
-	return out, nil
-}
-
-// getDraft returns the current version of a draft, given its id or that of its proposal.
-func getDraft(pr *api.Presenter, q api.IDRequest) (Draft, error) {
-	t, err := view.FindText(pr.State, q.ID)
-	if err != nil {
-		return Draft{}, err
-	}
-	out := Draft{ID: t.ID, Title: t.Title, Owner: pr.Who(t.Owner), Version: pr.Coop.Library().Version(t.ID)}
-	out.Text, out.Apart = pr.ReadText(t.ID)
-	if p, is := decide.ProposalsByText(pr.View)[t.ID]; is {
-		out.Proposal = pr.Decision(p.ID)
-	}
-	return out, nil
-}
-
+// GetProposal returns one proposal with all its votes. It is the handler of [ProposalRoute].
 func GetProposal(pr *api.Presenter, q api.IDRequest) (Proposal, error) {
 	out, _, err := AbridgedProposal(pr, q, math.MaxInt)
 	return out, err
@@ -365,6 +272,15 @@ func AbridgedProposal(pr *api.Presenter, q api.IDRequest, maxBallots int) (out P
 		fillOwnSecrecy(pr, out.Secret, p)
 	}
 	return out, abridged, nil
+}
+
+// ProposalTotals is like [ProposalRoute] without the list of votes and the discussion.
+func ProposalTotals(pr *api.Presenter, q api.IDRequest) (Proposal, error) {
+	p, err := view.FindProposal(pr.State, q.ID)
+	if err != nil {
+		return Proposal{}, err
+	}
+	return proposalWithoutVotes(pr, p), nil
 }
 
 // fillMine sets what this node's member can do about an open proposal.
@@ -421,7 +337,7 @@ func previewProposal(pr *api.Presenter, q OpeningRequest) (Opening, error) {
 	return PresentOpening(pr, decide.OpenProposal{Effects: q.Effects, Days: q.Days})
 }
 
-// PresentOpening previews the proposal that w would open.
+// PresentOpening previews the proposal that cmd would open.
 func PresentOpening(pr *api.Presenter, cmd decide.OpenProposal) (out Opening, err error) {
 	d, err := cmd.PollTerms(service.NewAuthor(pr.View))
 	if err == nil {
@@ -504,13 +420,7 @@ func proposalWithoutVotes(pr *api.Presenter, p proposal.Proposal) Proposal {
 	return out
 }
 
-func verificationCode(e proposal.Effect) string {
-	if e.Kind != proposal.EffectRecover {
-		return ""
-	}
-	return view.WordsOf(e.Body)
-}
-
+// PresentProposal converts p for a list. [FullProposal] adds its text and votes.
 func PresentProposal(pr *api.Presenter, p proposal.Proposal) Proposal {
 	return describeProposal(pr, p, PresentEffect)
 }
@@ -572,8 +482,8 @@ func describeProposal(
 		proposal.AllEffects(p.Effects, pr.State.Proposals.PollOf(p.ID).Choices)) {
 		out.Powers = append(out.Powers, pr.Localize(power))
 	}
-	out.Excess, out.Cautions = booksapi.DescribeExcess(pr, p),
-		api.AppendEach(nil, service.Cautions(pr.View, p), pr.Localize)
+	out.Excess = booksapi.DescribeExcess(pr, p)
+	out.Cautions = api.AppendEach(nil, service.Cautions(pr.View, p), pr.Localize)
 	if who := tellers.Unseats(pr.View, p); who != nil {
 		out.Unseats = pr.Whos(who)
 	}
@@ -662,51 +572,4 @@ func fillVotes(pr *api.Presenter, out *Proposal, p proposal.Proposal, abridged b
 			})
 		}
 	}
-}
-
-// briefEffect is like [PresentEffect], but names only the first few of many new members.
-func briefEffect(pr *api.Presenter, e proposal.Effect) Effect {
-	const few, many = 5, 10
-	more := 0
-	if e.Kind == proposal.EffectMembers && len(e.Members) > many {
-		e.Members, more = e.Members[:few], len(e.Members)-few
-	}
-	out := PresentEffect(pr, e)
-	out.MoreWho = more
-	return out
-}
-
-// PresentEffect converts an effect for a response.
-func PresentEffect(pr *api.Presenter, e proposal.Effect) Effect {
-	out := Effect{Kind: e.Kind, Does: pr.Localize(e.Says(pr.State.Ledger)), Keys: e.Keys, Name: e.Name, On: e.On,
-		Text: e.Text, Parts: e.Parts, Days: e.Days, Of: pr.Decision(e.Proposal)}
-	out.Bank, out.Balances = booksapi.ProposedBankDetails(pr, e), booksapi.ProposedBalances(pr, e)
-	out.Accounts, out.Opening, out.Upgrade = booksapi.ProposedAccountsOf(pr, e), booksapi.ProposedOpening(pr, e),
-		DescribeUpgrade(pr, e)
-	if e.Member != (record.ID{}) {
-		out.Who = []api.Who{pr.Who(e.Member)}
-	}
-	if s := pr.State; s.Listings.Has(e.Doc) || s.Comments.Has(e.Doc) || s.Attached.Has(e.Doc) || s.Erased.Has(e.Doc) {
-		out.Doc = &e.Doc
-		if is, err := marketapi.GetErasure(pr, api.IDRequest{ID: e.Doc.String()}); err == nil && !is.Erased {
-			out.Erases = fmt.Sprintf("%s: %.60q", is.Author.Name, cmp.Or(is.Title, is.Text))
-		}
-	}
-	if len(e.Members) > 0 {
-		out.Who = pr.Whos(e.Members)
-	}
-	out.Seats = pr.SeatsOf(e.Keys)
-	for _, seat := range out.Seats {
-		out.Who = append(out.Who, seat.Member)
-	}
-	if b, ok := pr.State.Ledger.Budgets.Get(ledger.BudgetKey{Proposal: e.Proposal, Line: e.Line}); ok {
-		out.Who = []api.Who{pr.Who(b.Line.Payee)}
-	}
-	switch {
-	case e.Unit != "":
-		out.Amount, out.Unit = pr.FormatAmount(e.Amount, e.Unit), e.Unit
-	case e.Kind == proposal.EffectBylaw && e.Text == "":
-		out.Amount = strconv.FormatInt(e.Amount, 10)
-	}
-	return out
 }

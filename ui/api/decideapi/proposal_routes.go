@@ -5,7 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-var ProposalCommands = []api.CommandSpec{
+// proposalCommands lists the commands for proposals and drafts.
+var proposalCommands = []api.CommandSpec{
 	api.DeclareCommand[decide.OpenProposal]("open-proposal", "open a proposal").
 		PreparedBy(withLanguageChecks),
 	api.DeclareCommand[decide.WithdrawProposal]("withdraw-proposal", "withdraw the user's own proposal"),
@@ -15,6 +16,7 @@ var ProposalCommands = []api.CommandSpec{
 	api.DeclareCommand[decide.EditText]("edit-text", "edit a draft or the text of a proposal"),
 }
 
+// The endpoints for proposals, drafts and the bylaws.
 var (
 	ProposalsRoute = api.DeclareQuery(PresentProposals, api.Route[ProposalsRequest, ProposalsResponse]{
 		Path: "proposals", Guests: true,

@@ -111,6 +111,9 @@ func (r Result) Option(name string) OptionTotal {
 // YesNeeded returns how many yes votes a motion needs at least, or 0 if no number is required.
 func (r Result) YesNeeded() int { return max(r.Support.Needed, r.OwnVotesNeeded) }
 
+// NoneVotes returns the votes for none of the candidates, or 0 if the poll has no such choice.
+func (r Result) NoneVotes() int { return *cmp.Or(r.None, new(int)) }
+
 // Confirmed returns how many of the option's votes are confirmed.
 func (o OptionTotal) Confirmed() int { return o.Votes - o.Pending }
 
@@ -151,6 +154,3 @@ func proposalResult(pr *api.Presenter, p proposal.Proposal, there proposal.There
 	}
 	return out
 }
-
-// NoneVotes returns the votes for none of the candidates, or 0 if the poll has no such choice.
-func (r Result) NoneVotes() int { return *cmp.Or(r.None, new(int)) }

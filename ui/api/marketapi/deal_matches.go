@@ -1,6 +1,8 @@
 package marketapi
 
 import (
+	"context"
+
 	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/node/service/market"
@@ -63,4 +65,12 @@ func listSearches(pr *api.Presenter, _ api.Nothing) (SearchesResponse, error) {
 		out.Searches = append(out.Searches, SavedSearch{Words: s.Words, Kind: string(s.Kind)})
 	}
 	return out, nil
+}
+
+func saveSearch(ctx context.Context, s *api.Server, q SavedSearch) (api.Nothing, error) {
+	return api.Nothing{}, s.Node.SaveSearch(ctx, q.Words, listing.Kind(q.Kind))
+}
+
+func deleteSearch(ctx context.Context, s *api.Server, q SavedSearch) (api.Nothing, error) {
+	return api.Nothing{}, s.Node.DeleteSearch(ctx, q.Words)
 }

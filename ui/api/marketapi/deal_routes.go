@@ -1,15 +1,12 @@
 package marketapi
 
 import (
-	"context"
-
-	"coop/crdt/rules/listing"
 	"coop/node/service/market"
 	"coop/ui/api"
 )
 
-// DealCommands lists the commands for deals.
-var DealCommands = []api.CommandSpec{
+// dealCommands lists the commands for deals.
+var dealCommands = []api.CommandSpec{
 	api.DeclareCommand[market.RequestDeal]("request-deal",
 		"request what a listing offers, or offer to help with a need"),
 	api.DeclareCommand[market.AcceptDeal]("accept-deal",
@@ -67,11 +64,3 @@ var (
 		Does: "delete a saved search",
 	})
 )
-
-func saveSearch(ctx context.Context, s *api.Server, q SavedSearch) (api.Nothing, error) {
-	return api.Nothing{}, s.Node.SaveSearch(ctx, q.Words, listing.Kind(q.Kind))
-}
-
-func deleteSearch(ctx context.Context, s *api.Server, q SavedSearch) (api.Nothing, error) {
-	return api.Nothing{}, s.Node.DeleteSearch(ctx, q.Words)
-}

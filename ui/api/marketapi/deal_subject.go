@@ -8,6 +8,7 @@ import (
 	"coop/ui/api"
 )
 
+// DealSubject returns the [api.Subject] for deals, reviews and stock.
 func DealSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"deal/", "stock/"},

@@ -29,6 +29,8 @@ type ErasureResponse struct {
 	SharedWith []record.ID `json:"shared_with,omitempty"`
 }
 
+// GetErasure says whether an item is erased, and what stays of it. It is the handler of [ErasureRoute], and does not
+// screen its result.
 func GetErasure(pr *api.Presenter, q api.IDRequest) (out ErasureResponse, err error) {
 	if out.ID, err = view.FindErasable(pr.State, q.ID); reason.Is(err, "erase/gone") {
 		out.ID, err = pr.FindRecord(q.ID)

@@ -54,6 +54,16 @@ type Listing struct {
 	Delivery api.Delivery `json:"delivery,omitzero"`
 }
 
+// Party returns who offers or needs it: the member for whom it was posted, or else its owner.
+func (l Listing) Party() api.Who { return *cmp.Or(l.For, &l.Owner) }
+
+// ShownTags returns its tags without those that name [Listing.For] and the listing that it replaces.
+func (l Listing) ShownTags() []string {
+	return slices.DeleteFunc(slices.Clone(l.Tags), func(tag string) bool {
+		return (l.For != nil && tag == view.TagFor(l.For.ID)) || listing.IsCopyTag(tag) || outside.IsTag(tag)
+	})
+}
+
 type (
 	// ListingsRequest filters and sorts listings.
 	ListingsRequest struct {
@@ -124,6 +134,7 @@ func getListing(pr *api.Presenter, q api.IDRequest) (Listing, error) {
 	return out, nil
 }
 
+// PresentListing converts a listing for a response, without its comments.
 func PresentListing(pr *api.Presenter, l listing.Listing) Listing {
 	out := Listing{
 		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: view.ListingOver(pr.State, &l, pr.Now),
@@ -142,25 +153,11 @@ func PresentListing(pr *api.Presenter, l listing.Listing) Listing {
 	}
 	if person, ok := view.ListedFor(pr.State, &l); ok {
 		out.For = new(pr.Who(person))
-		out.MayTakeOver, out.ReplacedBy = market.MayTakeOver(pr.View, &l),
-			api.OptionalID(view.Replacement(pr.State, &l))
+		out.MayTakeOver = market.MayTakeOver(pr.View, &l)
+		out.ReplacedBy = api.OptionalID(view.Replacement(pr.State, &l))
 	}
 	markShared(pr, &l, &out)
 	return out
-}
-
-// Party returns who offers or needs it: the member for whom it was posted, or else its owner.
-func (l Listing) Party() api.Who { return *cmp.Or(l.For, &l.Owner) }
-
-// ShownTags returns its tags without those that name [Listing.For] and the listing that it replaces.
-func (l Listing) ShownTags() []string {
-	return slices.DeleteFunc(slices.Clone(l.Tags), func(tag string) bool {
-		return (l.For != nil && tag == view.TagFor(l.For.ID)) || listing.IsCopyTag(tag) || outside.IsTag(tag)
-	})
-}
-
-func hide(ctx context.Context, s *api.Server, q HideRequest) (api.Nothing, error) {
-	return api.Nothing{}, s.Node.Hide(ctx, q.ID, !q.Show)
 }
 
 // markShared says whether a listing is shared. One from another co-op gets that co-op's name, not the delegate's.
@@ -173,4 +170,8 @@ func markShared(pr *api.Presenter, l *listing.Listing, out *Listing) {
 		out.Mine = false
 		out.Code = ""
 	}
+}
+
+func hide(ctx context.Context, s *api.Server, q HideRequest) (api.Nothing, error) {
+	return api.Nothing{}, s.Node.Hide(ctx, q.ID, !q.Show)
 }

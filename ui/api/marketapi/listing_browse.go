@@ -50,6 +50,7 @@ type (
 	}
 )
 
+// PresentListings returns a page of listings. It is the handler of [ListingsRoute].
 func PresentListings(pr *api.Presenter, q ListingsRequest) (out ListingsResponse, err error) {
 	owner, err := findOwner(pr, q.Owner)
 	if err != nil {

@@ -6,7 +6,8 @@ import (
 	"coop/ui/api"
 )
 
-var ListingCommands = []api.CommandSpec{
+// listingCommands lists the commands for listings and comments.
+var listingCommands = []api.CommandSpec{
 	api.DeclareCommand[market.AddListing]("add-listing", "post an offer or a need"),
 	api.DeclareCommand[market.EditListing]("edit-listing", "edit the user's own listing"),
 	api.DeclareCommand[market.CloseListing]("close-listing", "close the user's own listing"),
@@ -22,6 +23,7 @@ var ListingCommands = []api.CommandSpec{
 	api.DeclareCommand[market.Show]("show", "show a hidden listing or comment again, as a moderator"),
 }
 
+// The endpoints for listings, their photos and their comments, and for the edits of a listing or a draft.
 var (
 	ListingsRoute = api.DeclareQuery(PresentListings, api.Route[ListingsRequest, ListingsResponse]{
 		Path: "listings", Guests: true,
@@ -52,7 +54,7 @@ var (
 		MaxBytes: node.MaxPictureBytes/3*4 + 1<<10,
 		Does:     "store a picture as a photo for a listing, without its metadata",
 	})
-	PhotoRoute = api.DeclareCall(photo, api.Route[api.IDRequest, PhotoResponse]{
+	PhotoRoute = api.DeclareCall(getPhoto, api.Route[api.IDRequest, PhotoResponse]{
 		Path: "photo",
 		Does: "get one size of a photo",
 	})
@@ -64,14 +66,12 @@ var (
 		Path: "text", Guests: true,
 		Does: "get a version of a listing or a draft, with the author of each part",
 	})
+	HideRoute = api.DeclareCall(hide, api.Route[HideRequest, api.Nothing]{
+		Path: "hide", Acts: true,
+		Does: "hide a listing or a comment on this computer",
+	})
+	ImportRoute = api.DeclareCall(importListings, api.Route[ImportRequest, ImportResponse]{
+		Path: "import", Acts: true,
+		Does: "import listings from a price list",
+	})
 )
-
-var HideRoute = api.DeclareCall(hide, api.Route[HideRequest, api.Nothing]{
-	Path: "hide", Acts: true,
-	Does: "hide a listing or a comment on this computer",
-})
-
-var ImportRoute = api.DeclareCall(importListings, api.Route[ImportRequest, ImportResponse]{
-	Path: "import", Acts: true,
-	Does: "import listings from a price list",
-})

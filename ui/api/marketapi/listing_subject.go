@@ -11,6 +11,7 @@ import (
 	"coop/ui/api"
 )
 
+// ListingSubject returns the [api.Subject] for listings and comments.
 func ListingSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"doc/"},
@@ -53,6 +54,7 @@ func (l Listing) RowFiles() api.Attachments {
 	return api.Attachments{Documents: []record.ID{l.ID}, Photos: api.PhotoIDs(l.Photos)}
 }
 
+// CommentRow is a comment in a full export, with the item that it is about.
 type CommentRow struct {
 	api.Comment
 	About      record.ID `json:"about"` // a listing, a proposal, a draft or a meeting

@@ -11,28 +11,11 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/network"
-	"coop/crdt/rules/proposal"
 	"coop/node/outside"
 	"coop/node/service/networks"
-	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
 )
-
-// NetworkCommands lists the commands for networks of co-ops. The command "pay" takes an address as its payee.
-var NetworkCommands = []api.CommandSpec{
-	api.DeclareCommand[networks.ProposeNetwork]("propose-network", "propose joining a network, or other terms with it").
-		PreparedBy(consultNetwork),
-	api.DeclareCommand[sales.ImportSale]("import-sale", "record another co-op's order file as one sale"),
-	api.DeclareCommand[networks.AskNetwork]("ask-network", "ask about a listing from another co-op"),
-	api.DeclareCommand[networks.PassOnQuestion]("pass-on-question",
-		"pass a question on to another co-op, as a delegate"),
-	api.DeclareCommand[networks.FinishNetworkPayment]("finish-network-payment",
-		"state by hand that a payment between co-ops has arrived, or return it").
-		PreparedBy(consultNetwork),
-	api.DeclareCommand[networks.AnswerNetworkRequest]("answer-network-request",
-		"approve or decline money from the network for a delegate"),
-}
 
 // The endpoints for networks of co-ops, other than commands.
 var (
@@ -235,33 +218,4 @@ func DoubtSharedVote(pr *api.Presenter, typed string) *reason.Reason {
 	}
 	p, _ := view.FindProposal(pr.State, typed)
 	return networks.ReplacedVoteWarning(pr.View, p.ID)
-}
-
-func NetworkSubject() api.Subject {
-	return api.Subject{
-		Kinds: []string{"network/", network.KindOnce}, Effects: []string{proposal.EffectNetwork},
-		Tables: []api.SubjectTable{{
-			Name: "books/network", Title: "Payments between co-ops", Like: NetworkPayment{},
-			Read: func(pr *api.Presenter, page *api.RowPage) error {
-				return api.EachInPage(page, pr.State.Network.Steps, nil, func(id record.ID, _ network.Step) error {
-					p, _ := pr.State.Ledger.Payments.Get(id)
-					page.Add(networkPayment(pr, p))
-					return nil
-				})
-			},
-			Successor: func(p api.Predecessor) api.LeftItems {
-				return api.CountItems(p.Network.Steps.All(), func(s network.Step) bool { return !s.Finished })
-			},
-		}},
-	}
-}
-
-func (p NetworkPayment) Cells() []api.Cell {
-	return []api.Cell{
-		api.TimeColumn.With(p.Time), api.PersonColumn.With(p.From), api.RecipientColumn.With(p.To),
-		api.AmountColumn.With(p.Amount),
-		api.UnitColumn.With(p.Unit),
-		api.ColumnSpec{Name: "what", Title: "Status"}.With(cmp.Or(p.What, &api.Localized{}).Text),
-		api.ForPrograms("status", p.Status), api.ForPrograms("refusal", p.Refusal), api.IDColumn.With(p.ID),
-	}
 }

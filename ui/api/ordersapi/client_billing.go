@@ -57,9 +57,3 @@ func listInvoiceDrafts(pr *api.Presenter, q booksapi.InvoiceDraftsRequest) (out 
 	}
 	return out, err
 }
-
-var InvoiceDraftsRoute = api.DeclareQuery(listInvoiceDrafts,
-	api.Route[booksapi.InvoiceDraftsRequest, InvoiceDraftsResponse]{
-		Path: "billing/drafts",
-		Does: "draft the invoices of all clients",
-	})

@@ -4,10 +4,11 @@ import (
 	"coop/node/service/people"
 	"coop/node/service/work"
 	"coop/ui/api"
+	"coop/ui/api/booksapi"
 )
 
-// ClientCommands lists the commands for clients and their jobs.
-var ClientCommands = []api.CommandSpec{
+// clientCommands lists the commands for clients and their jobs.
+var clientCommands = []api.CommandSpec{
 	api.DeclareCommand[work.SaveClient]("save-client", "add a client, or change its terms and billing details"),
 	api.DeclareCommand[work.SetClientNotes]("set-client-notes", "replace the private notes about a client"),
 	api.DeclareCommand[work.OfferService]("offer-service", "make a listing the co-op's own offer"),
@@ -44,4 +45,9 @@ var (
 		Path: "week", Guests: true,
 		Does: "list a week's visits to clients",
 	})
+	InvoiceDraftsRoute = api.DeclareQuery(listInvoiceDrafts,
+		api.Route[booksapi.InvoiceDraftsRequest, InvoiceDraftsResponse]{
+			Path: "billing/drafts",
+			Does: "draft the invoices of all clients",
+		})
 )

@@ -11,6 +11,7 @@ import (
 	"coop/ui/api/internal/ical"
 )
 
+// ClientSubject returns the [api.Subject] for clients and their jobs.
 func ClientSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"client/", "job/"},

@@ -132,7 +132,7 @@ func (f hoursFilter) has(worker, client record.ID) bool {
 	return cmp.Or(f.worker, worker) == worker && cmp.Or(f.client, client) == client
 }
 
-func presentHoursFilter(pr *api.Presenter, worker, client string) (f hoursFilter, err error) {
+func parseHoursFilter(pr *api.Presenter, worker, client string) (f hoursFilter, err error) {
 	if worker != "" {
 		m, unknown := view.FindMember(pr.State, worker)
 		f.worker, err = m.ID, unknown
@@ -159,7 +159,7 @@ func hoursOfMonth(pr *api.Presenter, month string, only hoursFilter) (iter.Seq[h
 }
 
 func listHours(pr *api.Presenter, q HoursRequest) (out HoursResponse, err error) {
-	only, err := presentHoursFilter(pr, q.Who, q.Client)
+	only, err := parseHoursFilter(pr, q.Who, q.Client)
 	all, search := pr.State.Hours.Of(only.worker), text.Fold(strings.TrimSpace(q.Search))
 	if err == nil && q.Month != "" {
 		all, err = hoursOfMonth(pr, q.Month, only)
@@ -191,8 +191,8 @@ func getHoursEntry(pr *api.Presenter, q api.IDRequest) (out HoursEntryResponse, 
 	if err != nil {
 		return out, err
 	}
-	out.HoursEntry, out.MayConfirm = presentHoursEntry(pr, e),
-		hours.ConfirmersOf(pr.State.People).May(pr.Me.ID, e.Worker)
+	out.HoursEntry = presentHoursEntry(pr, e)
+	out.MayConfirm = hours.ConfirmersOf(pr.State.People).May(pr.Me.ID, e.Worker)
 	for state := range pr.State.Hours.History(e) {
 		if out.History = append(out.History, presentHoursEntry(pr, state)); len(out.History) == maxHoursHistory {
 			break

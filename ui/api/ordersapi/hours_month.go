@@ -96,7 +96,7 @@ type workday struct {
 
 func sumMonth(pr *api.Presenter, q HoursMonthRequest) (out HoursMonthResponse, err error) {
 	first, last, badMonth := daysOfMonth(cmp.Or(q.Month, pr.Now.In(time.Local).Format("2006-01")))
-	only, err := presentHoursFilter(pr, q.Who, q.Client)
+	only, err := parseHoursFilter(pr, q.Who, q.Client)
 	if err := cmp.Or(badMonth, err); err != nil {
 		return out, err
 	}

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// HoursCommands lists the commands for hours worked.
-var HoursCommands = []api.CommandSpec{
+// hoursCommands lists the commands for hours worked.
+var hoursCommands = []api.CommandSpec{
 	api.DeclareCommand[work.AddHours]("add-hours", "record hours worked"),
 	api.DeclareCommand[work.AddShiftHours]("add-shift-hours", "record the shifts that were attended as hours worked"),
 	api.DeclareCommand[work.CorrectHours]("correct-hours", "correct an entry of hours worked"),

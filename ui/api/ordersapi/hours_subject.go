@@ -7,6 +7,7 @@ import (
 	"coop/ui/api"
 )
 
+// HoursSubject returns the [api.Subject] for hours worked.
 func HoursSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"hours/"},

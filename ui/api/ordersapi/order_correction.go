@@ -108,7 +108,7 @@ type (
 	}
 )
 
-func debt(pr *api.Presenter, d order.Debt) OrderDebt {
+func presentDebt(pr *api.Presenter, d order.Debt) OrderDebt {
 	o, _ := pr.State.Orders.Orders.Get(d.Order)
 	committed, _ := pr.State.Committed.Orders.Debts.Get(d.ID)
 	tab := pr.State.Orders.TabOf(o.ID, d.Member)
@@ -130,7 +130,7 @@ func debt(pr *api.Presenter, d order.Debt) OrderDebt {
 func OpenDebts(pr *api.Presenter) (all []OrderDebt) {
 	for d := range pr.State.Orders.UnpaidDebts(pr.Me.ID) {
 		if d.Status == order.DebtOpen && d.Member == pr.Me.ID {
-			all = append(all, debt(pr, d))
+			all = append(all, presentDebt(pr, d))
 		}
 	}
 	return all
@@ -152,7 +152,7 @@ func listDebts(pr *api.Presenter, q DebtsRequest) (out DebtsResponse, err error)
 			page.Offer(d)
 		}
 	}
-	out.Debts, out.Next = api.ConvertPage(page, func(d order.Debt) OrderDebt { return debt(pr, d) },
+	out.Debts, out.Next = api.ConvertPage(page, func(d order.Debt) OrderDebt { return presentDebt(pr, d) },
 		func(row OrderDebt) record.ID { return row.ID })
 	return out, nil
 }

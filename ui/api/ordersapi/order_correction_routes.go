@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// CorrectionCommands lists the commands for correcting orders.
-var CorrectionCommands = []api.CommandSpec{
+// correctionCommands lists the commands for correcting orders.
+var correctionCommands = []api.CommandSpec{
 	api.DeclareCommand[orders.AmendOrder]("amend-order", "add, correct or withdraw articles of an order, as a buyer"),
 	api.DeclareCommand[orders.SetOrderCases]("set-order-cases",
 		"set the number of cases in a closed order, as a buyer"),

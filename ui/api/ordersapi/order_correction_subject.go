@@ -22,7 +22,7 @@ func CorrectionSubject() api.Subject {
 
 func debtRows(pr *api.Presenter, p *api.RowPage) error {
 	rank := func(d order.Debt) int64 { return d.Rank }
-	return api.AddRows(p, pr.State.Orders.Debts, rank, func(d order.Debt) OrderDebt { return debt(pr, d) })
+	return api.AddRows(p, pr.State.Orders.Debts, rank, func(d order.Debt) OrderDebt { return presentDebt(pr, d) })
 }
 
 func (d OrderDebt) Cells() []api.Cell {

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// OrderCommands lists the commands for collective orders.
-var OrderCommands = []api.CommandSpec{
+// orderCommands lists the commands for collective orders.
+var orderCommands = []api.CommandSpec{
 	api.DeclareCommand[orders.AddSupplier]("add-supplier", "add a supplier with an empty catalogue, as a buyer"),
 	api.DeclareCommand[orders.ImportCatalogue]("import-catalogue",
 		"update catalogues from a price list, without a report"),
@@ -35,7 +35,7 @@ var OrderCommands = []api.CommandSpec{
 		"refund spoiled goods or deposits from a settled order, as a buyer"),
 }
 
-// The endpoints for suppliers and collective orders.
+// The endpoints for collective orders.
 var (
 	OrdersRoute = api.DeclareQuery(listOrders, api.Route[OrdersRequest, OrdersResponse]{
 		Path: "orders", Guests: true,
@@ -64,18 +64,5 @@ var (
 	OpenOrderRoute = api.DeclareCall(openOrder, api.Route[OpenOrderRequest, StockedResponse]{
 		Path: "open-order", Acts: true,
 		Does: "open orders from a catalogue or a price list, as a buyer",
-	})
-
-	SuppliersRoute = api.DeclareQuery(listSuppliers, api.Route[api.Nothing, SuppliersResponse]{
-		Path: "suppliers",
-		Does: "list the suppliers",
-	})
-	CatalogueRoute = api.DeclareQuery(getCatalogue, api.Route[CatalogueRequest, CatalogueResponse]{
-		Path: "catalogue",
-		Does: "get a supplier's catalogue",
-	})
-	ImportCatalogueRoute = api.DeclareCall(importCatalogue, api.Route[ImportCatalogueRequest, StockedResponse]{
-		Path: "import-catalogue", Acts: true,
-		Does: "update suppliers' catalogues from a price list, as a buyer",
 	})
 )

@@ -6,6 +6,7 @@ import (
 	"coop/ui/api"
 )
 
+// OrderSubject returns the [api.Subject] for suppliers and collective orders.
 func OrderSubject() api.Subject {
 	return api.Subject{
 		Kinds:  []string{"order/", "supplier/"},

@@ -177,6 +177,8 @@ func runCatalogueCommand(
 	return out, err
 }
 
+// DescribeCatalogueImport reports the catalogues that a plan changes and the orders that it opens. ids are the records
+// that were signed, or nil for a preview.
 func DescribeCatalogueImport(pr *api.Presenter, plan orders.Stocking, ids []record.ID) StockedResponse {
 	out := StockedResponse{Orders: []NewOrder{}, Catalogues: []CatalogueChange{}, ShutOut: pr.Localize(pr.ShutOut),
 		Columns: plan.File.Columns}

@@ -120,9 +120,6 @@ func (x Sale) Pickup() *time.Time {
 	return nil
 }
 
-// Pickup is like [Sale.Pickup].
-func (r CustomerRequest) Pickup() *time.Time { return Sale{Lines: r.Lines}.Pickup() }
-
 // saleDue returns what is due on a sale, and the sum of its waiting entries. A debt lasts until its payment is
 // confirmed, but a refund counts from its first signature, so that nobody returns the money twice.
 func saleDue(pr *api.Presenter, x sale.Sale) (due, waiting int64) {

@@ -286,7 +286,7 @@ func membersTakings(pr *api.Presenter, o OrderResponse) (paid, owed int64) {
 	orders := &pr.State.Orders
 	if day, _ := orders.Orders.Get(o.ID); day.Status != order.Settled {
 		unit, _ := pr.State.People.Unit(o.Unit)
-		paid, _ = ledger.ParseAmount(o.Charged, unit) // the view formatted both
+		paid, _ = ledger.ParseAmount(o.Charged, unit) // the presenter formatted both
 		owed, _ = ledger.ParseAmount(o.Owed, unit)
 		return paid, owed
 	}

@@ -110,6 +110,22 @@ type (
 	}
 )
 
+// Check returns an error if the details are empty, or one of them is too long.
+func (c Customer) Check() error {
+	if customer.Clean(view.Customer(c)) == (view.Customer{}) {
+		return reason.New("request/customer", maxCustomerRunes)
+	}
+	for _, f := range []struct{ name, value string }{{"name", c.Name}, {"contact", c.Contact}, {"note", c.Note}} {
+		if n := utf8.RuneCountInString(f.value); n > maxCustomerRunes {
+			return reason.New("field/too-long", f.name, n, maxCustomerRunes)
+		}
+	}
+	return nil
+}
+
+// Pickup is like [Sale.Pickup].
+func (r CustomerRequest) Pickup() *time.Time { return Sale{Lines: r.Lines}.Pickup() }
+
 func listRequests(pr *api.Presenter, _ api.Nothing) (RequestsResponse, error) {
 	out := RequestsResponse{Requests: []CustomerRequest{}, Unreadable: pr.Localize(pr.UnreadableRequests())}
 	for _, r := range pr.Requests {
@@ -184,22 +200,22 @@ func (out *CustomerRequest) fillQuote(pr *api.Presenter, r view.Request) {
 	}
 	out.Invoiced = len(q.Lines) > 0 && q.Lines[0].Product.Invoiced
 	if err == nil && q.Priced {
-		out.Total, err = pr.FormatAmount(q.Total, q.Unit),
-			pr.Coop.Try(pr.Device, sale.KindOpen, record.MarshalFields(body))
+		out.Total = pr.FormatAmount(q.Total, q.Unit)
+		err = pr.Coop.Try(pr.Device, sale.KindOpen, record.MarshalFields(body))
 	}
 	if err != nil {
 		out.Problem = pr.Localize(reason.Of(err))
 	}
 }
 
-// withView calls read with a view of the co-op, even if ctx is cancelled, so that a recorded sale gets its reply.
-func withView(ctx context.Context, s *api.Server, read func(*api.Presenter) error) error {
+// withPresenter calls read on the event loop, even if ctx is cancelled, so that a recorded sale gets its reply.
+func withPresenter(ctx context.Context, s *api.Server, read func(*api.Presenter) error) error {
 	return s.ReadKnown(context.WithoutCancel(ctx), func(v *view.View) error { return read(s.PresenterOf(v)) })
 }
 
 // findRequest returns a request, and whether it has a sale.
 func findRequest(ctx context.Context, s *api.Server, typed string) (r view.Request, sold bool, err error) {
-	err = withView(ctx, s, func(pr *api.Presenter) (err error) {
+	err = withPresenter(ctx, s, func(pr *api.Presenter) (err error) {
 		r, err = pr.FindRequest(typed)
 		_, sold = pr.State.Sales.BySource(r.ID)
 		return err
@@ -211,7 +227,7 @@ func acceptRequest(ctx context.Context, s *api.Server, q AcceptRequestRequest) (
 	r, _, err := findRequest(ctx, s, q.ID)
 	var cmd command.Command = sales.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount}
 	if r.Cancels != (record.ID{}) {
-		err = withView(ctx, s, func(pr *api.Presenter) error {
+		err = withPresenter(ctx, s, func(pr *api.Presenter) error {
 			x, _ := pr.State.Sales.BySource(r.Cancels)
 			cmd = sales.CloseSale{Sale: view.SaleReference(r.Cancels), Cancel: true,
 				Unordered: sales.ClosedMeanwhile(pr.View, x) != nil}
@@ -228,7 +244,7 @@ func acceptRequest(ctx context.Context, s *api.Server, q AcceptRequestRequest) (
 }
 
 func acceptRequests(ctx context.Context, s *api.Server, q AcceptRequestsRequest) (out RequestsResponse, err error) {
-	err = withView(ctx, s, func(pr *api.Presenter) error {
+	err = withPresenter(ctx, s, func(pr *api.Presenter) error {
 		chosen := map[record.ID]bool{}
 		for _, typed := range q.IDs {
 			r, err := pr.FindRequest(typed)
@@ -246,7 +262,7 @@ func acceptRequests(ctx context.Context, s *api.Server, q AcceptRequestsRequest)
 	for i, r := range out.Requests {
 		listed := r
 		// an earlier one may have taken its goods
-		err = cmp.Or(err, withView(ctx, s, func(pr *api.Presenter) (err error) {
+		err = cmp.Or(err, withPresenter(ctx, s, func(pr *api.Presenter) (err error) {
 			r, err = getRequest(pr, api.IDRequest{ID: r.ID.String()})
 			return err
 		}))
@@ -260,7 +276,7 @@ func acceptRequests(ctx context.Context, s *api.Server, q AcceptRequestsRequest)
 		accepted, refusal := acceptRequest(context.Background(), s, AcceptRequestRequest{ID: r.ID.String()})
 		out.Requests[i] = accepted
 		if refusal != nil {
-			err = withView(ctx, s, func(pr *api.Presenter) error {
+			err = withPresenter(ctx, s, func(pr *api.Presenter) error {
 				r.Problem = pr.Localize(reason.Of(refusal))
 				return nil
 			})
@@ -284,7 +300,8 @@ func declineRequest(ctx context.Context, s *api.Server, q api.IDRequest) (Custom
 // answerRequest queues the reply that fits the state, unless the same one has been queued before.
 func answerRequest(ctx context.Context, s *api.Server, r view.Request) (CustomerRequest, error) {
 	var reply view.Reply
-	if err := withView(ctx, s, func(pr *api.Presenter) error { reply = writeReply(pr, r); return nil }); err != nil {
+	err := withPresenter(ctx, s, func(pr *api.Presenter) error { reply = writeReply(pr, r); return nil })
+	if err != nil {
 		return CustomerRequest{}, err
 	}
 	return changeRequest(ctx, s, r.ID, func(r *view.Request) {
@@ -301,24 +318,11 @@ func changeRequest(
 		return out, err
 	}
 	s.Node.ShareCustomers()
-	err = withView(ctx, s, func(pr *api.Presenter) (err error) {
+	err = withPresenter(ctx, s, func(pr *api.Presenter) (err error) {
 		out, err = getRequest(pr, api.IDRequest{ID: id.String()})
 		return err
 	})
 	return out, err
-}
-
-// Check returns an error if the details are empty, or one of them is too long.
-func (c Customer) Check() error {
-	if customer.Clean(view.Customer(c)) == (view.Customer{}) {
-		return reason.New("request/customer", maxCustomerRunes)
-	}
-	for _, f := range []struct{ name, value string }{{"name", c.Name}, {"contact", c.Contact}, {"note", c.Note}} {
-		if n := utf8.RuneCountInString(f.value); n > maxCustomerRunes {
-			return reason.New("field/too-long", f.name, n, maxCustomerRunes)
-		}
-	}
-	return nil
 }
 
 func setCustomer(ctx context.Context, s *api.Server, q SetCustomerRequest) (out CustomerRequest, err error) {
@@ -327,7 +331,7 @@ func setCustomer(ctx context.Context, s *api.Server, q SetCustomerRequest) (out 
 	}
 	c := customer.Clean(view.Customer(q.Customer))
 	var x sale.Sale
-	if err := withView(ctx, s, func(pr *api.Presenter) (err error) {
+	if err := withPresenter(ctx, s, func(pr *api.Presenter) (err error) {
 		x, err = view.FindSale(pr.State, q.Sale)
 		return err
 	}); err != nil {

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// SaleCommands lists the commands for the storefront and its sales.
-var SaleCommands = []api.CommandSpec{
+// saleCommands lists the commands for the storefront and its sales.
+var saleCommands = []api.CommandSpec{
 	api.DeclareCommand[sales.EditStorefront]("edit-storefront", "correct the storefront's name, look and notices"),
 	api.DeclareCommand[sales.PublishListings]("publish-listings", "show listings in the storefront, or take them out"),
 	api.DeclareCommand[sales.OpenSale]("open-sale", "record a sale to a customer"),

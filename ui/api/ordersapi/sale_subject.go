@@ -9,6 +9,7 @@ import (
 	"coop/ui/api"
 )
 
+// SaleSubject returns the [api.Subject] for the storefront and its sales.
 func SaleSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{"sale/", sale.KindEdit, sale.KindPublish},

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// ShelfCommands lists the commands for the shop shelf.
-var ShelfCommands = []api.CommandSpec{
+// shelfCommands lists the commands for the shop shelf.
+var shelfCommands = []api.CommandSpec{
 	api.DeclareCommand[orders.StockShelf]("stock-shelf",
 		"add, change, count or remove items on the shop shelf, as a buyer"),
 	api.DeclareCommand[orders.ShelveSurplus]("shelve-surplus",

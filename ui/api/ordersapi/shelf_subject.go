@@ -5,6 +5,7 @@ import (
 	"coop/ui/api"
 )
 
+// ShelfSubject returns the [api.Subject] for the shop shelf.
 func ShelfSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"shelf/"},

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// ShiftCommands lists the commands for work shifts.
-var ShiftCommands = []api.CommandSpec{
+// shiftCommands lists the commands for work shifts.
+var shiftCommands = []api.CommandSpec{
 	api.DeclareCommand[work.OpenShift]("open-shift", "announce a work shift with one or more dates"),
 	api.DeclareCommand[work.EditShift]("edit-shift", "change a shift, or move or add dates, as its organizer"),
 	api.DeclareCommand[work.JoinShift]("join-shift", "sign up for a date of a shift, or join its waiting list"),

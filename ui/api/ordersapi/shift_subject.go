@@ -6,6 +6,7 @@ import (
 	"coop/ui/api"
 )
 
+// ShiftSubject returns the [api.Subject] for work shifts.
 func ShiftSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"shift/"},

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// ClassCommands lists the commands for classes of member.
-var ClassCommands = []api.CommandSpec{
+// classCommands lists the commands for classes of member.
+var classCommands = []api.CommandSpec{
 	api.DeclareCommand[people.ConsentToClass]("consent-to-class", "agree to be moved to a class that has no vote"),
 	api.DeclareCommand[people.WithdrawClassConsent]("withdraw-class-consent",
 		"take back that consent before it is used"),

@@ -5,6 +5,7 @@ import (
 	"coop/ui/api"
 )
 
+// ClassSubject returns the [api.Subject] for classes of member.
 func ClassSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"class/"},

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// HelperCommands lists the commands for acting for someone else.
-var HelperCommands = []api.CommandSpec{
+// helperCommands lists the commands for acting for someone else.
+var helperCommands = []api.CommandSpec{
 	api.DeclareCommand[people.AddHelper]("add-helper", "let someone act on an account"),
 	api.DeclareCommand[people.RenewHelper]("renew-helper", "make a helper's whole total available again"),
 	api.DeclareCommand[people.RemoveHelper]("remove-helper", "end a helper's authorization"),

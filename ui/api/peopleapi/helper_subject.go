@@ -9,6 +9,7 @@ import (
 	"coop/ui/api"
 )
 
+// HelperSubject returns the [api.Subject] for helpers' authorizations.
 func HelperSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"helper/", "link/"}, Effects: []string{proposal.EffectDeviceless, proposal.EffectLinks},

@@ -89,6 +89,7 @@ func presentInvite(pr *api.Presenter, i member.Invitation) Invite {
 		State:   InviteState(pr, i), Committed: pr.State.Committed.People.Invites.Has(i.Key)}
 }
 
+// InviteState returns "open", "ended", "used up" or "taken back".
 func InviteState(pr *api.Presenter, i member.Invitation) string {
 	switch {
 	case i.Revoked:

@@ -171,6 +171,7 @@ func (r Registered) ShownStanding() string {
 // ShownStanding is like [Member.ShownStanding].
 func (b Became) ShownStanding() string { return cmp.Or(b.Cause, b.Standing) }
 
+// ShownStanding returns [Suspended] for an inactive member who is suspended, and otherwise standing.
 func ShownStanding(standing string, suspended bool) string {
 	if suspended && standing == member.StatusResting.String() {
 		return Suspended

@@ -5,8 +5,8 @@ import (
 	"coop/ui/api"
 )
 
-// JoiningCommands lists the commands for agreements, admission and suspension.
-var JoiningCommands = []api.CommandSpec{
+// joiningCommands lists the commands for agreements, admission and suspension.
+var joiningCommands = []api.CommandSpec{
 	api.DeclareCommand[people.AcceptAgreement]("accept-agreement", "accept the membership agreement"),
 	api.DeclareCommand[people.AnswerQuestions]("answer-questions", "answer the questions for joining"),
 	api.DeclareCommand[people.Endorse]("endorse", "support a guest's membership"),

@@ -10,6 +10,7 @@ import (
 	"coop/ui/api"
 )
 
+// JoiningSubject returns the [api.Subject] for agreements, applications, profiles and suspensions.
 func JoiningSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{member.KindAgree, member.KindEndorse, member.KindRestore, coop.KindExpire, coop.KindForget},

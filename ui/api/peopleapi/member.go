@@ -102,6 +102,7 @@ type (
 	}
 )
 
+// PresentMembers returns a page of people by name. It is the handler of [MembersRoute].
 func PresentMembers(pr *api.Presenter, q MembersRequest) (out MembersResponse, err error) {
 	page, err := newPeoplePager(pr, q.Page)
 	if err != nil {
@@ -148,8 +149,9 @@ func getMember(pr *api.Presenter, q api.WhoRequest) (Member, error) {
 		return Member{}, err
 	}
 	out := PresentMember(pr, m)
-	out.Profile, out.Application, out.Admission = describeProfile(pr, m.ID), describeApplication(pr, m.ID),
-		describeAdmission(pr, m)
+	out.Profile = describeProfile(pr, m.ID)
+	out.Application = describeApplication(pr, m.ID)
+	out.Admission = describeAdmission(pr, m)
 	for _, c := range pr.State.People.Register.All() {
 		if c.Member == m.ID {
 			out.Became = append(out.Became,
@@ -162,6 +164,7 @@ func getMember(pr *api.Presenter, q api.WhoRequest) (Member, error) {
 	return out, nil
 }
 
+// PresentMember converts a person for a response.
 func PresentMember(pr *api.Presenter, m member.Member) Member {
 	out := Member{
 		ID: m.ID, Name: m.Name, Standing: m.Status.String(), Offices: api.NonNil(m.Offices), Devices: []Device{},
@@ -202,6 +205,7 @@ func PresentMember(pr *api.Presenter, m member.Member) Member {
 	return out
 }
 
+// DebtsOf returns what a person owes in each unit, or nil if the user may not see their balance.
 func DebtsOf(pr *api.Presenter, id record.ID) (all []api.Amount) {
 	if !pr.SeesBalance(id) {
 		return nil
@@ -212,6 +216,7 @@ func DebtsOf(pr *api.Presenter, id record.ID) (all []api.Amount) {
 	return all
 }
 
+// PresentDevice converts the device with a key for a response.
 func PresentDevice(pr *api.Presenter, key record.Key) Device {
 	d, _ := pr.State.People.Devices.Get(key)
 	out := Device{

@@ -5,13 +5,15 @@ import (
 	"coop/ui/api"
 )
 
-var MemberCommands = []api.CommandSpec{
+// memberCommands lists the commands for membership and invitations.
+var memberCommands = []api.CommandSpec{
 	api.DeclareCommand[people.Admit]("admit", "approve or forward a join request"),
 	api.DeclareCommand[people.Rename]("rename", "change the user's name"),
 	api.DeclareCommand[people.Leave]("leave", "leave the co-op"),
 	api.DeclareCommand[people.TakeBackInvite]("take-back-invite", "revoke an invitation"),
 }
 
+// The endpoints for the people in the co-op.
 var (
 	MembersRoute = api.DeclareQuery(PresentMembers, api.Route[MembersRequest, MembersResponse]{
 		Path: "members", Guests: true,
@@ -27,6 +29,7 @@ var (
 	})
 )
 
+// The endpoints for invitations and join requests.
 var (
 	NewcomersRoute = api.DeclareQuery(listNewcomers, api.Route[api.Nothing, NewcomersResponse]{
 		Path: "newcomers", Guests: true,
@@ -36,14 +39,12 @@ var (
 		Path: "invites", Guests: true,
 		Does: "list invitations",
 	})
+	InviteRoute = api.DeclareCall(invite, api.Route[InviteRequest, InviteResponse]{
+		Path: "invite", Acts: true, Guarded: true,
+		Does: "create an invitation code",
+	})
+	RefuseRoute = api.DeclareCall(refuse, api.Route[RefuseRequest, RefuseResponse]{
+		Path: "refuse", Acts: true, Guarded: true,
+		Does: "refuse a join request on this computer",
+	})
 )
-
-var InviteRoute = api.DeclareCall(invite, api.Route[InviteRequest, InviteResponse]{
-	Path: "invite", Acts: true, Guarded: true,
-	Does: "create an invitation code",
-})
-
-var RefuseRoute = api.DeclareCall(refuse, api.Route[RefuseRequest, RefuseResponse]{
-	Path: "refuse", Acts: true, Guarded: true,
-	Does: "refuse a join request on this computer",
-})

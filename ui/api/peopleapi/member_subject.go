@@ -13,6 +13,7 @@ import (
 	"coop/ui/api/decideapi"
 )
 
+// MemberSubject returns the [api.Subject] for members, invitations and the bylaws.
 func MemberSubject() api.Subject {
 	return api.Subject{
 		Kinds: []string{"coop/", "member/", "device/", "seat/", coop.KindAck},

@@ -65,17 +65,19 @@ func forwardedRequests(pr *api.Presenter) []Newcomer {
 	})
 }
 
-func ForwardedRequest(pr *api.Presenter, w member.Carried) Newcomer {
-	by, request := pr.Who(w.By), view.PendingJoin{Request: w.Request}
+// ForwardedRequest converts a join request that another member has forwarded.
+func ForwardedRequest(pr *api.Presenter, carried member.Carried) Newcomer {
+	by, request := pr.Who(carried.By), view.PendingJoin{Request: carried.Request}
 	out := Newcomer{
-		ID: w.Request.Device, Name: w.Request.Name, Device: w.Request.DeviceName,
-		Seen: time.UnixMilli(pr.RecordTime(w.Record)).UTC(),
-		Asks: pr.Localize(people.Wants(pr.View, request)), By: &by, Membership: membershipStep(pr, w.Request),
+		ID: carried.Request.Device, Name: carried.Request.Name, Device: carried.Request.DeviceName,
+		Seen: time.UnixMilli(pr.RecordTime(carried.Record)).UTC(),
+		Asks: pr.Localize(people.Wants(pr.View, request)), By: &by, Membership: membershipStep(pr, carried.Request),
 	}
-	out.Doubts = api.AppendEach(out.Doubts, view.Doubts(pr.State, w.Request), pr.Localize)
+	out.Doubts = api.AppendEach(out.Doubts, view.Doubts(pr.State, carried.Request), pr.Localize)
 	return out
 }
 
+// JoinRequest converts a join or recovery request that this computer has received.
 func JoinRequest(pr *api.Presenter, c view.PendingJoin) Newcomer {
 	out := Newcomer{
 		ID: c.Request.Device, Name: c.Request.Name, Device: c.Request.DeviceName, Seen: c.Seen.UTC(), Words: c.Words(),

@@ -6,8 +6,8 @@ import (
 	"coop/ui/api"
 )
 
-// SealedCommands lists the commands for messages and private details.
-var SealedCommands = []api.CommandSpec{
+// sealedCommands lists the commands for messages and private details.
+var sealedCommands = []api.CommandSpec{
 	api.DeclareCommand[messages.SendMessage]("send-message", "send a private message"),
 	api.DeclareCommand[messages.EraseMessage]("erase-message", "permanently erase the user's own message"),
 	api.DeclareCommand[people.SavePrivateDetails]("save-private-details",

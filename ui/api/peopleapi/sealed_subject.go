@@ -10,6 +10,7 @@ import (
 	"coop/ui/api"
 )
 
+// SealedSubject returns the [api.Subject] for sealed texts, which it only counts.
 func SealedSubject() api.Subject {
 	return api.Subject{
 		Kinds:   []string{coop.KindDetails},

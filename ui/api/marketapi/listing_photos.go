@@ -31,8 +31,8 @@ func addPhoto(ctx context.Context, s *api.Server, q AddPhotoRequest) (out api.Ph
 	return out, err
 }
 
-// photo returns one size of a photo by the ID of that size.
-func photo(_ context.Context, s *api.Server, q api.IDRequest) (out PhotoResponse, err error) {
+// getPhoto returns one size of a photo by the ID of that size.
+func getPhoto(_ context.Context, s *api.Server, q api.IDRequest) (out PhotoResponse, err error) {
 	id, err := record.ParseID(q.ID)
 	if err != nil {
 		return out, reason.New("photo/no-name", q.ID)

@@ -127,7 +127,8 @@ func describeMessage(pr *api.Presenter, m *messages.Message) Message {
 	return out
 }
 
-// MessageSubject describes the listing, deal or payment that a message is about. It is nil if the view has none such.
+// MessageSubject describes the listing, deal or payment that a message is about. It is nil if the user sees no such
+// item.
 func MessageSubject(pr *api.Presenter, id record.ID) *api.Item {
 	if l, ok := pr.State.Listings.Get(id); ok && !pr.State.Hidden.Has(id) {
 		return &api.Item{Kind: "listing", ID: id, Title: l.Title}

@@ -9,6 +9,12 @@ import (
 	"coop/ui/api"
 )
 
+// DocumentRoute is the endpoint for exports to Automerge.
+var DocumentRoute = api.DeclareCall(getDocument, api.Route[api.IDRequest, DocumentResponse]{
+	Path: "document",
+	Does: "export a listing, a draft or (with the ID \"ledger\") the committed ledger to Automerge",
+})
+
 type (
 	// DocumentResponse holds a listing, a draft or the ledger as a standard Automerge file.
 	DocumentResponse struct {

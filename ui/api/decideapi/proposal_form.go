@@ -10,14 +10,14 @@ import (
 )
 
 type (
-	// EffectKind is a [command.EffectKind] in the view's language.
+	// EffectKind is a [command.EffectKind] in the reader's language.
 	EffectKind struct {
 		Kind  string
 		Group *api.Localized // nil if menus leave the kind out
 		Title *api.Localized
 	}
 
-	// FormField is a [command.FormField] in the view's language.
+	// FormField is a [command.FormField] in the reader's language.
 	FormField struct {
 		Name     string
 		Input    command.Input
@@ -28,7 +28,7 @@ type (
 		Choices  []FormChoice
 	}
 
-	// FormChoice is a [command.Choice] in the view's language.
+	// FormChoice is a [command.Choice] in the reader's language.
 	FormChoice struct {
 		Value    string
 		Name     string // as a user wrote it
@@ -47,8 +47,8 @@ func EffectKinds(pr *api.Presenter) (kinds []EffectKind) {
 	return kinds
 }
 
-// EffectForm returns [wish.EffectForm] in the view's language, with named choices
-// in alphabetical order.
+// EffectForm returns the fields that an effect of a kind needs, in the reader's language and with named choices in
+// alphabetical order.
 func EffectForm(pr *api.Presenter, kind string, preset command.Values) (form []FormField) {
 	fields, _ := service.AllEffects.Form(pr.View, kind, preset)
 	byName := words.Order()

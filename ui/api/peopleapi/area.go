@@ -1,0 +1,12 @@
+package peopleapi
+
+import "slices"
+
+// Commands lists the commands of this area.
+var Commands = slices.Concat(
+	classCommands,
+	helperCommands,
+	joiningCommands,
+	memberCommands,
+	sealedCommands,
+)
