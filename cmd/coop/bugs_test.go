@@ -16,9 +16,11 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"coop/crdt/coop"
+	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/internal/lab/tier"
 	"coop/node/keys"
+	"coop/node/service"
 	"coop/node/view"
 	"coop/ui/api"
 )
@@ -29,15 +31,6 @@ import (
 //go:linkname afterAct coop/crdt/coop.afterAct
 var afterAct func(*coop.Acts, *record.Record)
 
-//go:linkname taskSources coop/node/desk.taskSources
-var taskSources []struct {
-	_    view.TaskKind
-	find func(*view.View) view.TaskList
-}
-
-//go:linkname subjects coop/node/desk.subjects
-var subjects []fmt.Stringer // any interface type has the same layout
-
 // init plants the bug that the variable PLANTED names.
 func init() {
 	switch os.Getenv("PLANTED") {
@@ -47,10 +40,12 @@ func init() {
 				panic("planted")
 			}
 		}
-	case "news": // in everything that asks all subjects, such as the notifications
-		subjects = append(subjects, nil)
+	case "news": // in the notifications
+		service.Subjects = append(service.Subjects, view.Subject{
+			Notify: func(*view.Notifier, view.Notification, string, history.Ref) { panic("planted") },
+		})
 	case "tasks": // in one source of tasks
-		taskSources[0].find = func(*view.View) view.TaskList { panic("planted") }
+		service.Subjects[0].Tasks[0].Find = func(*view.View) view.TaskList { panic("planted") }
 	}
 }
 

@@ -73,7 +73,7 @@ func wantDocumented(t *testing.T, path string, documented, actual map[string]str
 	}
 }
 
-// TestTasksTableMatchesProgram compares the kinds of task in the CLI reference with the constants of package desk. A
+// TestTasksTableMatchesProgram compares the kinds of task in the CLI reference with the constants of the services. A
 // kind can be dismissed if a key is derived from it.
 func TestTasksTableMatchesProgram(t *testing.T) {
 	tier.Long(t)
@@ -83,10 +83,10 @@ func TestTasksTableMatchesProgram(t *testing.T) {
 	for _, row := range rows {
 		documented[row[0]], _, _ = strings.Cut(row[2], ",")
 	}
-	desk := strings.Join(sourcesOf(t, "node/desk"), "\n")
-	for _, m := range regexp.MustCompile(`(\w+) +TaskKind = "(.+?)"`).FindAllStringSubmatch(desk, -1) {
+	services := strings.Join(sourcesOf(t, "node/service/*"), "\n")
+	for _, m := range regexp.MustCompile(`(\w+) +view.TaskKind = "(.+?)"`).FindAllStringSubmatch(services, -1) {
 		actual[m[2]] = "no"
-		if regexp.MustCompile(`(dismissKey|meetingTasks|lostPaymentTasks)\(` + m[1] + `\b`).MatchString(desk) {
+		if regexp.MustCompile(`(DismissKey|meetingTasks|lostPaymentTasks)\(` + m[1] + `\b`).MatchString(services) {
 			actual[m[2]] = "yes"
 		}
 	}

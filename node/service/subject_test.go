@@ -3,56 +3,73 @@ package service_test
 import (
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
+
+	"coop/crdt/coop"
+	"coop/crdt/record"
+	"coop/node/reminder"
+	"coop/node/service"
+	"coop/node/view"
 )
 
-// TestSubjectsDeclareKinds checks that each subject has a row for exactly the kinds that it identifies. It reads
-// them from the source, because a test co-op would lack the things of a new subject.
+// TestSubjectsDeclareKinds checks that each subject is listed, and has a row for exactly the kinds that it identifies.
+// It reads those from the source, because a test co-op would lack the items of a new subject.
 func TestSubjectsDeclareKinds(t *testing.T) {
 	var source string
-	files, _ := filepath.Glob("*.go")
-	for _, file := range append(files, "../reminder/choices.go") {
+	files, _ := filepath.Glob("*/*.go")
+	for _, file := range append(files, "menu.go") {
 		b, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if !strings.HasSuffix(file, "_test.go") {
-			source += string(b)
-		}
+		source += string(b)
 	}
 	find := func(pattern, in string) [][]string { return regexp.MustCompile(pattern).FindAllStringSubmatch(in, -1) }
-
-	identified := map[string][]string{}
-	for _, m := range find(`(?ms)^func \((?:\w+ )?(\w+)\) identify\([^\n]*\{$(.*?)^\}`, source) {
-		for _, kind := range find(`Kind: +"([^"]+)"`, m[2]) {
-			identified[m[1]] = append(identified[m[1]], kind[1])
-		}
-		if identified[m[1]] == nil {
-			t.Errorf("%s.identify names no kind", m[1])
-		}
+	if declared := find(`(?m)^var \w+ = view\.Subject\{`, source); len(declared) != len(service.Subjects) {
+		t.Errorf("the source has %d subjects, and the list %d", len(declared), len(service.Subjects))
 	}
-	topics := strings.Split(find(`(?m)^var Topics = \[\]string\{(.*)\}`, source)[0][1], ", ")
-	declared := map[string][]string{}
-	for _, m := range find(`(?m)^func \((?:\w+ )?(\w+)\) kinds\(\) \[\]thingKind +\{((?:.*\n\t)*.*)`, source) {
-		for _, row := range find(`\{(?:name: )?"([^"]+)"[^}]*?(?:reminder\.(\w+))?\}`, m[2]) {
-			declared[m[1]] = append(declared[m[1]], row[1])
-			if !slices.Contains(topics, row[2]) {
-				t.Errorf("%s: the reminders of %q have no topic", m[1], row[1])
+	for _, s := range service.Subjects {
+		var declared []string
+		for _, kind := range s.Kinds {
+			declared = append(declared, kind.Name)
+			if !slices.Contains(reminder.Topics, kind.Reminders) {
+				t.Errorf("the reminders of %q have no topic", kind.Name)
 			}
 		}
-	}
-	for _, m := range find(`(\w+)\{\}`, find(`(?ms)^var subjects = \[\]subject\{(.*?)^\}`, source)[0][1]) {
-		name := m[1]
-		got := slices.Sorted(slices.Values(declared[name]))
-		if want := slices.Compact(slices.Sorted(slices.Values(identified[name]))); !slices.Equal(got, want) {
-			t.Errorf("%s identifies %q, but declares %q", name, want, got)
+		if s.Identify == nil {
+			if s.Searchable != nil {
+				t.Errorf("%s lists items that its subject does not identify", nameOfFunc(s.Searchable))
+			}
+			continue
 		}
-		delete(identified, name)
+		name := nameOfFunc(s.Identify)
+		var identified []string
+		for _, body := range find(`(?ms)^func `+name+`\([^\n]*\{$(.*?)^\}`, source) {
+			for _, kind := range find(`Kind: +"([^"]+)"`, body[1]) {
+				identified = append(identified, kind[1])
+			}
+		}
+		slices.Sort(declared)
+		slices.Sort(identified)
+		if identified == nil || !slices.Equal(slices.Compact(identified), declared) {
+			t.Errorf("%s identifies %q, but its subject declares %q", name, identified, declared)
+		}
 	}
-	for name := range identified {
-		t.Errorf("%s is missing from subjects", name)
+}
+
+func nameOfFunc(f any) string {
+	return strings.TrimPrefix(filepath.Ext(runtime.FuncForPC(reflect.ValueOf(f).Pointer()).Name()), ".")
+}
+
+// TestAcknowledgementIsDescribed covers the one kind of record whose name has no prefix.
+func TestAcknowledgementIsDescribed(t *testing.T) {
+	v := &view.View{Subjects: service.Subjects}
+	if got := v.Says(&record.Record{Header: record.Header{Kind: coop.KindAck}}); got.Code != "record/ack" {
+		t.Errorf("got %s, want record/ack", got.Code)
 	}
 }

@@ -62,7 +62,7 @@ func sentences(t *testing.T) map[string]string {
 	for _, path := range webtest.Sources(t, webtest.PageFiles, webtest.PartialFiles, "../storefront/pages/*.html") {
 		addTemplateSentences(t, path, said)
 	}
-	for _, path := range webtest.Sources(t, webtest.GoFiles, "../api/*.go", "../storefront/*.go", "../words/*.go") {
+	for _, path := range webtest.Sources(t, webtest.GoFiles, "../api/*.go", "../api/*api/*.go", "../storefront/*.go", "../words/*.go") {
 		addGoSentences(t, path, said)
 	}
 	maps.DeleteFunc(said, func(s, _ string) bool { return !letters.MatchString(place.ReplaceAllString(s, "")) && s[0] == '{' })

@@ -18,9 +18,9 @@ var readOwnOutput = []string{
 
 func TestOnlyPackageParseReadsTypedDates(t *testing.T) {
 	var found []string
-	for _, f := range parseAll(t) {
+	for _, f := range sourcesIn(t, "node/view", "node/command", "node/service", "node/internal/input", "node/reminder", "ui", "cmd/coop") {
 		path := filepath.ToSlash(f.path)
-		if f.test || !names([]string{"node/wish/", "node/desk/", "node/reminder/", "ui/", "cmd/coop/"}, path) {
+		if isIn(f.dir, "node/service/banking/reconcile") { // it reads what banks write
 			continue
 		}
 		for n := range ast.Preorder(f.ast) {

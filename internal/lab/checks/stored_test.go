@@ -35,8 +35,11 @@ func TestStoredSlicesAreNotComparedWithNil(t *testing.T) {
 		"node/service/decide/meeting_commands.go Present": true, "node/service/decide/meeting_vote_named.go Votes": true, "ui/api/client.go Body": true,
 		"crdt/rules/listing/columns.go Roles": true, "crdt/rules/listing/refine.go Roles": true,
 	}
-	for _, f := range files {
-		if f.test || !names([]string{"crdt/", "node/desk", "node/desk/", "node/wish", "node/wish/", "ui/api"}, f.dir) || f.dir == "crdt/record" {
+	if !stored["Voters"] {
+		t.Fatalf("found %d fields, and not the voters of a proposal", len(stored))
+	}
+	for _, f := range sourcesIn(t, "crdt", "node/view", "node/command", "node/service", "ui/api") {
+		if f.dir == "crdt/record" {
 			continue
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -121,9 +123,47 @@ func TestOpenAPIRemains(t *testing.T) {
 		isProse := isText && slices.Contains([]string{"description", "summary", "title"}, f.name)
 		return isProse || (f.isGone && isRemovedFromReference(f.path+"."+f.name))
 	}
-	for _, change := range lost("", read(releasedSource(t, lastRelease(t))), read("../../.."), mayDiffer) {
+	was, is := read(releasedSource(t, lastRelease(t))), read("../../..")
+	for _, change := range lost("", was, withNamesOf(was, is), mayDiffer) {
 		t.Error(change)
 	}
+}
+
+// withNamesOf gives the schemas of the reference is the names that they have in was. Those follow from Go names, which
+// are not promised, so schemas are paired by where they are used. It modifies is.
+func withNamesOf(was, is any) any {
+	const prefix = "#/components/schemas/"
+	schemasOf := func(reference any) map[string]any {
+		return reference.(map[string]any)["components"].(map[string]any)["schemas"].(map[string]any)
+	}
+	oldSchemas, schemas := schemasOf(was), schemasOf(is)
+	paired := map[string]any{}
+	var pair func(was, is any)
+	pair = func(was, is any) {
+		old, _ := was.(map[string]any)
+		present, _ := is.(map[string]any)
+		for key := range old {
+			pair(old[key], present[key])
+		}
+		oldRef, _ := old["$ref"].(string)
+		ref, _ := present["$ref"].(string)
+		if oldRef == "" || ref == "" {
+			return
+		}
+		name, schema := strings.TrimPrefix(oldRef, prefix), schemas[strings.TrimPrefix(ref, prefix)]
+		if earlier, known := paired[name]; !known {
+			paired[name] = schema
+			pair(oldSchemas[name], schema)
+		} else if !reflect.DeepEqual(earlier, schema) {
+			return // the old schema has become two, which is reported as a changed reference
+		}
+		present["$ref"] = oldRef
+	}
+	pair(was.(map[string]any)["paths"], is.(map[string]any)["paths"])
+	pair(map[string]any{"$ref": prefix + "Audited"}, map[string]any{"$ref": prefix + "Audited"}) // no route has it
+	clear(schemas)
+	maps.Copy(schemas, paired)
+	return is
 }
 
 // keyLists turns the lists of parameters and of required fields into objects

@@ -65,7 +65,7 @@ func readRules() ([]mutation, error) {
 // newSince returns the mutations whose description was in no table at the commit.
 func newSince(commit string, all []mutation) ([]mutation, error) {
 	out, err := exec.Command("git", "grep", "-h", "--no-line-number", "--no-column", "--no-color", "-e", ".",
-		commit, "--", "internal/lab/mutate/rules").CombinedOutput()
+		commit, "--", "*/mutate/rules/*").CombinedOutput()
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the rules of commit %s: %w\n%s", commit, err, out)
 	}

@@ -23,11 +23,11 @@ import (
 var update = flag.Bool("update", false, "regenerate the API reference")
 
 // reference is the generated OpenAPI document.
-const reference = "../../docs/openapi.json"
+const reference = "../../../docs/openapi.json"
 
 // TestReferenceMatchesRoutes checks that the reference matches the routes and types. Regenerate it with
 //
-//	go test ./ui/api -run Reference -update
+//	go test ./ui/api/allapi -run Reference -update
 func TestReferenceMatchesRoutes(t *testing.T) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -42,7 +42,7 @@ func TestReferenceMatchesRoutes(t *testing.T) {
 		}
 	}
 	if now, _ := os.ReadFile(reference); !bytes.Equal(now, b.Bytes()) {
-		t.Errorf("%s is not what the interface is: run `go test ./ui/api -run Reference -update`", reference)
+		t.Errorf("%s is not what the interface is: run `go test ./ui/api/allapi -run Reference -update`", reference)
 	}
 }
 
@@ -51,16 +51,17 @@ type object = map[string]any
 // spec collects the schemas of requests and responses.
 type spec struct {
 	t        *testing.T
-	comments map[string]string // what comments say of types and fields: "wish.Pay", "wish.Pay.Who"
+	comments map[string]string // those of types and fields, by keys such as "payments.Pay" and "payments.Pay.Who"
 	schemas  object
+	types    map[string]reflect.Type // by the names of their schemas
 }
 
 func newSpec(t *testing.T) *spec {
-	s := &spec{t: t, comments: map[string]string{}, schemas: object{}}
-	for _, dir := range []string{".", "../../node/wish"} {
+	s := &spec{t: t, comments: map[string]string{}, schemas: object{}, types: map[string]reflect.Type{}}
+	for _, dir := range []string{"..", "../*api", "../../../node/view", "../../../node/command", "../../../node/service", "../../../node/service/*"} {
 		files, err := filepath.Glob(filepath.Join(dir, "*.go"))
-		if err != nil {
-			t.Fatal(err)
+		if err != nil || len(files) == 0 {
+			t.Fatalf("%s has no Go files: %v", dir, err)
 		}
 		for _, f := range files {
 			parsed, err := parser.ParseFile(token.NewFileSet(), f, nil, parser.ParseComments)
@@ -138,7 +139,7 @@ func (s *spec) document() object {
 		"info": object{
 			"title": "Coop's local interface", "version": "2",
 			"description": "JSON over HTTP on the unix socket of a node. Every answer has the version in \"v\" beside its own fields. " +
-				"A POST with the header Coop-Once counts once. A wish (do/…) with ?try=1 signs nothing, and says why it would be refused.",
+				"A POST with the header Coop-Once counts once. A command (do/…) with ?try=1 signs nothing, and says why it would be refused.",
 		},
 		"paths": paths, "components": object{"schemas": s.schemas},
 	}
@@ -188,8 +189,26 @@ func (s *spec) schemaOf(t reflect.Type) object {
 	return object{"type": "integer"}
 }
 
+// schemaName leaves out a type's area or service, so that a type can move without a change to the reference.
+func schemaName(t reflect.Type) string {
+	switch path := t.PkgPath(); {
+	case strings.HasPrefix(path, "coop/ui/api"):
+		return t.Name()
+	case strings.HasPrefix(path, "coop/node/service"), path == "coop/node/command", path == "coop/node/view":
+		return "command." + t.Name() // a command and its result may have one name
+	}
+	return t.String()
+}
+
 func (s *spec) named(t reflect.Type) object {
-	name := strings.TrimPrefix(t.String(), "api.") // a wish and what comes of it may have one name
+	name := schemaName(t)
+	if other, known := s.types[name]; known && other != t {
+		s.t.Errorf("%s and %s have the same name in the reference", t, other)
+	}
+	s.types[name] = t
+	if _, read := s.comments[t.String()]; !read && name != t.String() {
+		s.t.Errorf("the source of %s was not read", t)
+	}
 	ref := object{"$ref": "#/components/schemas/" + name}
 	if _, known := s.schemas[name]; known {
 		return ref

@@ -4,14 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"os"
-	"path/filepath"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"coop/crdt/coop"
+	"coop/crdt/rules/proposal"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/successor"
@@ -30,21 +29,6 @@ func schemaNames() (names []string) {
 	return names
 }
 
-// effectNames returns all kinds of effect, including those that no form offers.
-func effectNames(t *testing.T) (names []string) {
-	files, _ := filepath.Glob("../../crdt/rules/proposal/*.go")
-	for _, file := range files {
-		source, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, m := range regexp.MustCompile(`\bEffect\w+ += "(.+?)"`).FindAllSubmatch(source, -1) {
-			names = append(names, string(m[1]))
-		}
-	}
-	return names
-}
-
 // TestSubjectsClaimEverything fails if something new is left out of exports, imported history and succession.
 func TestSubjectsClaimEverything(t *testing.T) {
 	var claimed api.Subject
@@ -56,7 +40,7 @@ func TestSubjectsClaimEverything(t *testing.T) {
 	}
 	checkClaims(t, "kind of record", claimed.Kinds, coop.Kinds())
 	checkClaims(t, "document schema", claimed.Schemas, schemaNames())
-	checkClaims(t, "effect", claimed.Effects, effectNames(t))
+	checkClaims(t, "effect", claimed.Effects, proposal.EffectKinds())
 }
 
 func checkClaims(t *testing.T, what string, claims, existing []string) {
@@ -78,7 +62,7 @@ func checkClaims(t *testing.T, what string, claims, existing []string) {
 
 // TestTablesAreDeclaredAndDocumented checks each declaration, and that the manual lists its file.
 func TestTablesAreDeclaredAndDocumented(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/reference/import-export.md")
+	manual, err := os.ReadFile("../../../docs/reference/import-export.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,7 @@ import (
 
 // TestEveryStepHasACommand matters because the status skips a step that it does not know.
 func TestEveryStepHasACommand(t *testing.T) {
-	files, _ := filepath.Glob("../../../../node/desk/*.go")
+	files, _ := filepath.Glob("../../../../node/service/*.go")
 	step, found := regexp.MustCompile(`Step[A-Z]\w* += "([^"]+)"`), 0
 	for _, file := range files {
 		source, err := os.ReadFile(file)

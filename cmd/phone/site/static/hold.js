@@ -2,7 +2,7 @@
 // The part of the service worker that holds back an update. This version does no new business under older rules, and
 // a phone cannot go back to the version that does.
 
-const workingRules = 7 // as WorkingRules in node/desk
+const workingRules = 7 // as WorkingRules in node/view
 const maxStatusWait = 120_000 // milliseconds; the installed app may have to apply all its records first
 const statusInterval = 2000 // milliseconds
 

@@ -54,7 +54,11 @@ func TestEveryStepIsWorded(t *testing.T) {
 	v := kit.Translator{Language: words.Window}
 	wording := template.Must(template.New("").Funcs(home.Area.Funcs(v)).Parse(
 		"{{with index (home .).Checklist.Steps 0}}{{.Path}}\n{{.Action}}\n{{.Why}}{{end}}"))
-	for name := range namesIn(t, "../../../../node/desk/*.go", `Step[A-Z]\w* += "([^"]+)"`) {
+	steps := namesIn(t, "../../../../node/service/*.go", `Step[A-Z]\w* += "([^"]+)"`)
+	if len(steps) < 16 {
+		t.Errorf("found only the steps %v", steps)
+	}
+	for name := range steps {
 		if name == service.StepTellers {
 			continue // only the JSON has it
 		}
@@ -73,16 +77,20 @@ func TestEveryStepIsWorded(t *testing.T) {
 // TestSearchAsksEveryQuery checks that the search page uses each query of the API that can search.
 func TestSearchAsksEveryQuery(t *testing.T) {
 	exempt := map[string]bool{
-		"ArticlesQ": true, "CatalogueQ": true, // FindArticles searches orders and catalogues together
-		"ProductsQ": true, // these are for customers
-		"ProfilesQ": true, // their own page searches them
-		"MessagesQ": true, // sealed texts stay out of the main search
+		"ArticlesRequest": true, "CatalogueRequest": true, // FindArticles searches orders and catalogues together
+		"ProductsRequest": true, // these are for customers
+		"ProfilesRequest": true, // their own page searches them
+		"MessagesRequest": true, // sealed texts stay out of the main search
 	}
-	asked := namesIn(t, "find.go", `api\.(\w+Q)\{Search:`)
-	for query := range namesIn(t, "../../../api/*.go", `(\w+Q) struct \{[^}]*\tSearch +string`) {
+	asked := namesIn(t, "find.go", `api\.(\w+Request)\{Search:`)
+	queries := namesIn(t, "../../../api/*api/*.go", `(\w+Request) struct \{[^}]*\tSearch +string`)
+	for query := range queries {
 		if !asked[query] && !exempt[query] {
-			t.Errorf("searchPage.search does not ask api.%s", query)
+			t.Errorf("searchPage.search does not ask %s", query)
 		}
+	}
+	if len(queries) != len(asked)+len(exempt) {
+		t.Errorf("found %d queries, but %d are asked and %d exempt", len(queries), len(asked), len(exempt))
 	}
 }
 
