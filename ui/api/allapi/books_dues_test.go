@@ -3,6 +3,7 @@ package allapi_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -81,6 +82,10 @@ func TestLeaverOwesThePeriodThatHadEnded(t *testing.T) {
 		gaps := askBank(k.ana, booksapi.YearRoute, booksapi.YearRequest{Year: open.First.Start().Format("2006")}).Missing
 		if slices.ContainsFunc(gaps, func(g booksapi.YearGap) bool { return g.Kind == years.GapDues }) != (want != "[]") {
 			t.Errorf("with missed dues of %s, the year lacks %v", want, gaps)
+		}
+		about := string(k.fileInYearZip(open.First.Start().Format("2006"), "about.txt"))
+		if strings.Count(about, "\n- ") < len(gaps) {
+			t.Errorf("the year's archive does not list %v:\n%s", gaps, about)
 		}
 		nodetest.Decide([]string{"adjust:Bo,treasury,4 euro,Lost key"}, k.ana.House)
 		k.wantBilled("missed dues", missed(), want)

@@ -14,6 +14,7 @@ import (
 	"coop/node"
 	"coop/node/format/sheet"
 	"coop/node/report"
+	"coop/node/service/years"
 	"coop/node/view"
 	"coop/ui/api"
 )
@@ -55,6 +56,7 @@ type accountsFile struct {
 	report.Accounts
 	writer yearWriter
 	node   *node.Node
+	gaps   []years.Gap // what the year still lacks; only an archive lists it
 }
 
 func writeAccountsFile(ctx context.Context, s *api.Server, q AccountsFileRequest, to io.Writer, begin func(int)) error {
@@ -69,7 +71,11 @@ func writeAccountsFile(ctx context.Context, s *api.Server, q AccountsFileRequest
 		}
 		export := exportOf(s, v)
 		w.pr, w.describe = detachedView(s, v), export.Describe
-		file = accountsFile{report.Accounts{Export: export, Unit: w.unit, During: w.year, Title: w.title}, w, s.Node}
+		accounts := report.Accounts{Export: export, Unit: w.unit, During: w.year, Title: w.title}
+		file = accountsFile{Accounts: accounts, writer: w, node: s.Node}
+		if q.Format == "zip" && !w.scope.SecondView {
+			file.gaps = years.YearGaps(v, w.year) // this reads the history, which the snapshot lacks
+		}
 		return nil
 	})
 	if err != nil {

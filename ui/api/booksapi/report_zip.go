@@ -9,7 +9,6 @@ import (
 	"coop/crdt/reason"
 	"coop/node/format/sheet"
 	"coop/node/report"
-	"coop/node/service/years"
 	"coop/ui/api/internal/zipfile"
 )
 
@@ -54,7 +53,7 @@ func (f accountsFile) writeZip(to io.Writer) error {
 	}
 	z.Add("entries.csv", f.writeCSV)
 	z.Add("entries.journal", f.WriteHledger)
-	about, speaker := append(f.about(), f.gaps()...), f.writer.pr.Speaker
+	about, speaker := append(f.about(), f.describeGaps()...), f.writer.pr.Speaker
 	about = append(about, "", Heading(speaker, reason.New("report/zip-contents")))
 	if missing := f.addReceipts(z); missing != nil {
 		about = append(append(about, "", Heading(speaker, reason.New("report/zip-missing"))), missing...)
@@ -63,13 +62,10 @@ func (f accountsFile) writeZip(to io.Writer) error {
 	return z.Close()
 }
 
-// gaps returns a paragraph that lists what the year's accounts still lack, or nil.
-func (f accountsFile) gaps() (lines []string) {
-	if f.writer.scope.SecondView {
-		return nil
-	}
+// describeGaps returns a paragraph that lists what the year's accounts still lack, or nil.
+func (f accountsFile) describeGaps() (lines []string) {
 	pr := f.writer.pr
-	for i, g := range years.YearGaps(pr.View, f.writer.year) {
+	for i, g := range f.gaps {
 		if i == 0 {
 			lines = []string{"", Heading(pr.Speaker, reason.New("report/zip-gaps"))}
 		}

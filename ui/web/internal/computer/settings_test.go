@@ -170,6 +170,14 @@ func TestLeavingShowsOpenItemsAndNeedsTheName(t *testing.T) {
 	}
 }
 
+func TestLeaverSeesTheUndeliveredDeparture(t *testing.T) {
+	street, _, others := nodetest.Willow(t, true, "Bo")
+	street.Part(others[0])
+	b := webtest.OpenAsMember(t, others[0])
+	b.Post("/computer", "do", "leave", "coop", "Willow Street")
+	webtest.WantText(t, b.Get("/sync/connect"), "Not delivered yet", "Bo left")
+}
+
 // TestStoppingShowsALastPage checks that stopping Coop shows a last page.
 func TestStoppingShowsALastPage(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
