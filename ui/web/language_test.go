@@ -164,7 +164,7 @@ func addGoSentences(t *testing.T, path string, said map[string]string) {
 		}
 		return ok
 	}
-	inPage := map[ast.Expr]bool{} // the fields of kit.Page literals
+	titled := map[ast.Expr]bool{} // the fields of kit.Page literals
 	ast.Inspect(f, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.CallExpr:
@@ -183,17 +183,30 @@ func addGoSentences(t *testing.T, path string, said map[string]string) {
 			}
 		case *ast.CompositeLit:
 			for _, field := range n.Elts {
-				inPage[field] = n.Type != nil && strings.TrimPrefix(types.ExprString(n.Type), "kit.") == "Page"
+				isPage := n.Type != nil && strings.TrimPrefix(types.ExprString(n.Type), "kit.") == "Page"
+				titled[field] = titled[field] || isPage || isTableSpec(n.Type)
+				if row, ok := field.(*ast.CompositeLit); ok && isTableSpec(n.Type) { // in a list of them
+					for _, field := range row.Elts {
+						titled[field] = true
+					}
+				}
 			}
 		case *ast.KeyValueExpr:
 			name, _ := n.Value.(*ast.Ident)
-			if key, ok := n.Key.(*ast.Ident); ok && (key.Name == "title" || key.Name == "Title" && inPage[n]) && !note(n.Value) && (name == nil || name.Name != "title") {
+			if key, ok := n.Key.(*ast.Ident); ok && (key.Name == "title" || key.Name == "Title" && titled[n]) && !note(n.Value) && (name == nil || name.Name != "title") {
 				t.Errorf("%s: the title is no sentence; what people wrote goes into its place", lines.Position(n.Pos()))
 			}
 		}
 		return true
 	})
 }
+
+// isTableSpec reports whether a type is that of an export's table or column, or a list of those.
+func isTableSpec(e ast.Expr) bool {
+	return e != nil && tableSpec.MatchString(types.ExprString(e))
+}
+
+var tableSpec = regexp.MustCompile(`\b(SubjectTable|ColumnSpec)$`)
 
 // passedOn lists, by file and function, the calls that only pass on a caller's sentence.
 var passedOn = map[string]bool{"internal/kit/say.go Say": true, "internal/kit/format.go Time": true, "internal/kit/render.go Say": true}
