@@ -31,7 +31,7 @@ func (n *Node) Offered(id replica.SessionID, blob record.ID) {
 func (n *Node) AwaitsTellers() (waiting bool, committed int) {
 	_ = n.read(context.Background(), func() {
 		if n.coop.History().Len() > 0 {
-			waiting, committed = n.coop.Provisional() > 0 && peers.Reachable(n.view()), n.coop.Log().Batches()
+			waiting, committed = n.coop.Provisional() > 0 && peers.TellersReachable(n.view()), n.coop.Log().Batches()
 		}
 	})
 	return waiting, committed

@@ -164,9 +164,9 @@ func TestIdleNodeMovesRecordsToCaches(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	graph := nodetest.Ask(ana, func(v *view.View) *history.History { return v.Coop.History() })
 	for part := range 20 {
-		many := make([]market.Listing, 1000)
+		many := make([]market.ListingFields, 1000)
 		for i := range many {
-			many[i] = offers(fmt.Sprint("Article ", part, i)).Listing
+			many[i] = offers(fmt.Sprint("Article ", part, i)).ListingFields
 		}
 		ana.Does(market.BringListings{Listings: many})
 	}

@@ -39,11 +39,11 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 	case invite != nil:
 		own, notOwn := member.ParseDeviceGrant(c.JoinRequest)
 		c.Joined = func(held *coop.Coop) bool {
-			return computer.Holds(held, *invite) &&
+			return computer.MatchesInvite(held, *invite) &&
 				(held.Stands(key.Public()) || (notOwn == nil && held.MayAdd(own.Root, own.Device)))
 		}
-	case !computer.Reaches(n.coop, secrets.Kept.Anchors):
-		c.Joined = func(held *coop.Coop) bool { return computer.Refilled(held, secrets.Kept.Anchors) }
+	case !computer.HasLastAnchor(n.coop, secrets.Kept.Anchors):
+		c.Joined = func(held *coop.Coop) bool { return computer.MatchesAnchors(held, secrets.Kept.Anchors) }
 	}
 	return c, nil
 }

@@ -21,7 +21,7 @@ import (
 )
 
 func postListing(h *nodetest.House, kind, title, price string) string {
-	return h.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title, Price: &price}}).String()
+	return h.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title, Price: &price}}).String()
 }
 
 func dealAt(h *nodetest.House, id string) deal.Deal {
@@ -274,7 +274,7 @@ func TestListingsDoNotMatchByTheTagsThatCoopAdds(t *testing.T) {
 	bo := rest[0]
 	post := func(h *nodetest.House, kind, title string, tags ...string) {
 		tags = append(tags, outside.SharedTag, listing.CopyTag(record.ID{0xab, 0xcd}), view.TagFor(ana.See().Me.ID))
-		h.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title, Tags: &tags}})
+		h.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title, Tags: &tags}})
 	}
 	post(ana, "need", "Window cleaning", "household")
 	post(bo, "offer", "Spanish lessons")

@@ -29,7 +29,7 @@ import (
 // A payment above the offline limit waits for the tellers to answer, which may
 // sign an acknowledgement and take several seconds. The node also
 // waits before it refuses a ballot with [coop/crdt/coop.Unconfirmed],
-// and for a sync before a teller that is [tellers.Unsynced] signs.
+// and for a sync before a teller that is [tellers.UnsyncedWarning] signs.
 func (n *Node) Do(
 	ctx context.Context, cmd command.Command, looks ...func(v *view.View, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {

@@ -327,7 +327,7 @@ func TestWaitingForTheDriveIsNoReasonToReplaceTellers(t *testing.T) {
 	_, bo, _ := offlineCoop(t)
 	bo.Does(decide.OpenProposal{Title: "Sell the van"})
 	for days, want := range map[time.Duration]bool{8: false, 22: true} {
-		got := nodetest.Ask(bo, func(v *view.View) *reason.Reason { v.Now = v.Now.Add(days * day); return tellers.Stuck(v) })
+		got := nodetest.Ask(bo, func(v *view.View) *reason.Reason { v.Now = v.Now.Add(days * day); return tellers.StuckAdvice(v) })
 		if (got != nil) != want {
 			t.Errorf("after %d days: %v", days, got)
 		}

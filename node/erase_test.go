@@ -37,7 +37,7 @@ func TestErasedContentRemainsInNoFile(t *testing.T) {
 	street.Part(bo)
 	ana.Reopen() // it is now in a store table and the cache; the edit will be in a log
 	ana.Does(market.EditListing{ID: id.String(),
-		Listing: market.Listing{Text: new(marker), Photos: &[]string{photos[0].String()}}})
+		ListingFields: market.ListingFields{Text: new(marker), Photos: &[]string{photos[0].String()}}})
 	if in := ana.FilesWith([]byte(marker)); len(in) < 3 {
 		t.Fatalf("the search finds it only in %v", in)
 	}
@@ -94,7 +94,7 @@ func TestErasingSparesOthersPhotos(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	id, photos := ana.Offers("Bread", red)
-	ana.Does(market.EditListing{ID: id.String(), Listing: market.Listing{Photos: &[]string{}}})
+	ana.Does(market.EditListing{ID: id.String(), ListingFields: market.ListingFields{Photos: &[]string{}}})
 	copied, _ := bo.Offers(marker, red)
 	nodetest.AwaitSame(ana, bo)
 	bo.Does(market.Erase{ID: copied.String()})

@@ -171,7 +171,7 @@ func TestVoteRecoversLostAccount(t *testing.T) {
 		t.Errorf("the card is of %s, with the words %q", request.Request.Device.Short(), request.Words())
 	}
 	wants := func(h *nodetest.House) *reason.Reason {
-		return nodetest.Ask(h, func(v *view.View) *reason.Reason { return people.Wants(v, v.PendingJoins()[0]) })
+		return nodetest.Ask(h, func(v *view.View) *reason.Reason { return people.DescribeJoinRequest(v, v.PendingJoins()[0]) })
 	}
 	table.Await("a reason to wait", func(v *view.View) bool { return nodetest.Says(v.Waits, replica.WaitDecision) })
 	ana.Refuses(people.Admit{Who: request.Request.Device.Short()}, "card/recovers")

@@ -187,7 +187,7 @@ func Open(cfg Config) (*Node, error) {
 		anchors: cfg.DataDir.Secrets().Kept.Anchors}
 	n.addrBook = addrbook.Book{DataDir: cfg.DataDir, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
 	if cfg.Store.Fixed() == nil { // a read-only node never signs
-		n.rollback.Begin(computer.Reaches(n.coop, cfg.DataDir.Secrets().Kept.Anchors))
+		n.rollback.Begin(computer.HasLastAnchor(n.coop, cfg.DataDir.Secrets().Kept.Anchors))
 	}
 	device := cfg.DataDir.Device().Public()
 	n.clock, err = clock.NewMonitor(clock.Config{

@@ -38,7 +38,7 @@ func must[T any](t *testing.T) func(T, error) T {
 // offers returns a command that posts a listing, for tests that need any record.
 func offers(title string) market.AddListing {
 	kind := "offer"
-	return market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}}
+	return market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title}}
 }
 
 func TestInvitationForOneAdmitsOne(t *testing.T) {
@@ -420,7 +420,7 @@ func TestLogSignalsFollowers(t *testing.T) {
 	<-notifications
 	nodetest.AwaitSame(ana, others[0])
 	log := func(after, most int) []service.Entry {
-		return nodetest.Ask(ana, func(v *view.View) []service.Entry { return service.Log(v, after, most) })
+		return nodetest.Ask(ana, func(v *view.View) []service.Entry { return service.RecordsAfter(v, after, most) })
 	}
 	entries := log(0, 1000)
 	last, bo := entries[len(entries)-1], others[0].See()

@@ -32,7 +32,7 @@ func TestPhonesAreNotSuggestedAsTellers(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chi)
 	computers := []record.Key{ana.See().Device, bo.See().Device}
 	for _, h := range []*nodetest.House{ana, chi} {
-		if got := nodetest.Ask(h, func(v *view.View) []record.Key { return tellers.Suggest(v, tellers.But()) }); !slices.Equal(got, computers) {
+		if got := nodetest.Ask(h, func(v *view.View) []record.Key { return tellers.Suggest(v, tellers.Excluding()) }); !slices.Equal(got, computers) {
 			t.Errorf("%s suggests %v, want the two computers", h.Name, got)
 		}
 		if advice := nodetest.Ask(h, tellers.Advice); advice != nil {

@@ -60,8 +60,8 @@ func TestUnreferencedPhotosAreDeleted(t *testing.T) {
 	_, hidden := ana.Offers("Ugly", nodetest.Picture(color.Black))
 	_, own := bo.Offers("Eggs", nodetest.Picture(color.White))
 	bo.AwaitPhotos(true, photos[0].Small, photos[1].Small, hidden[0].Small)
-	bo.Refuses(market.EditListing{ID: id.String(), Listing: market.Listing{}}, "document/nothing-changed")
-	ana.Does(market.EditListing{ID: id.String(), Listing: market.Listing{Photos: &[]string{photos[1].String()}}})
+	bo.Refuses(market.EditListing{ID: id.String(), ListingFields: market.ListingFields{}}, "document/nothing-changed")
+	ana.Does(market.EditListing{ID: id.String(), ListingFields: market.ListingFields{Photos: &[]string{photos[1].String()}}})
 	bo.AwaitPhotos(false, photos[0].Small)
 	ugly := nodetest.Ask(bo, func(v *view.View) (id record.ID) {
 		for _, l := range v.State.Listings.All() {
@@ -129,7 +129,7 @@ func TestInvalidPhotoIsNeverShown(t *testing.T) {
 	ana.Reopen()
 	street.Meet(ana, bo)
 	offer, title := "offer", "A trap"
-	ana.Does(market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title, Photos: &names}})
+	ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &title, Photos: &names}})
 	_, last := ana.Offers("Eggs", blue)
 	bo.AwaitPhotos(true, good[0].Small, last[0].Small)
 	// Eggs can overtake the trap; this is fetched one pass later.
@@ -145,10 +145,10 @@ func TestListingCannotNameUnknownPhoto(t *testing.T) {
 	offer, title := "offer", "Bread"
 	p := listing.Photo{Small: record.ID{1}, Large: record.ID{2}, Width: 4, Height: 3}
 	for name, want := range map[string]string{p.String(): "photo/not-added", "a cat": "photo/no-name"} {
-		ana.Refuses(market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title, Photos: &[]string{name}}}, "field/wrong", want)
+		ana.Refuses(market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &title, Photos: &[]string{name}}}, "field/wrong", want)
 	}
 	id, photos := ana.Offers("Bread", red)
-	ana.Refuses(market.EditListing{ID: id.String(), Listing: market.Listing{Photos: &[]string{photos[0].String(), p.String()}}},
+	ana.Refuses(market.EditListing{ID: id.String(), ListingFields: market.ListingFields{Photos: &[]string{photos[0].String(), p.String()}}},
 		"field/wrong", "photo/not-added")
 }
 

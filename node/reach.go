@@ -40,11 +40,11 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 	patience := maxPingWait
 	start := func() error {
 		v := n.view()
-		if wait = peers.Reachable(v) || peers.PingDue(v); !wait {
+		if wait = peers.TellersReachable(v) || peers.PingDue(v); !wait {
 			return nil
 		}
 		n.pullTowardsTellers(v)
-		if peers.Reachable(v) {
+		if peers.TellersReachable(v) {
 			patience = maxSessionWait
 			return nil
 		}
@@ -53,7 +53,7 @@ func (n *Node) awaitTellers(ctx context.Context, refused error, asked time.Time)
 	check := func() {
 		v := n.view()
 		v.AskedAt = asked
-		wait = len(v.Peers) > 0 && !peers.Reachable(peers.Answering(v))
+		wait = len(v.Peers) > 0 && !peers.TellersReachable(peers.WithoutSilent(v))
 	}
 	if reason.Is(refused, coop.Unconfirmed) {
 		check = func() { wait = n.coop.Provisional() > 0 && len(n.replica.Peers()) > 0 }

@@ -20,9 +20,9 @@ import (
 
 // postMany posts n listings whose texts have about size bytes each.
 func postMany(h *nodetest.House, title string, n, size int) {
-	many := make([]market.Listing, n)
+	many := make([]market.ListingFields, n)
 	for i := range many {
-		many[i] = offers(fmt.Sprint(title, " ", i)).Listing
+		many[i] = offers(fmt.Sprint(title, " ", i)).ListingFields
 		many[i].Text = new(fmt.Sprintf("%s keeps %d days. %s", title, i, strings.Repeat("x", size)))
 	}
 	h.Does(market.BringListings{Listings: many})

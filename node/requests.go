@@ -44,7 +44,7 @@ func (n *Node) handleRequest(e replica.Event) {
 		n.saveFileRequests()
 	}
 	if fresh {
-		n.events.announce(people.Wants(n.view(), c), e.Device)
+		n.events.announce(people.DescribeJoinRequest(n.view(), c), e.Device)
 	}
 }
 

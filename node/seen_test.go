@@ -153,7 +153,7 @@ func TestAuthorIsNotifiedOfOwnConflict(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, phone, others[0])
 	costs := func(h *nodetest.House, id, price string) {
-		h.Does(market.EditListing{ID: id, Listing: market.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: id, ListingFields: market.ListingFields{Price: &price}})
 	}
 	street.Part(phone)
 	for _, id := range pears {
@@ -187,7 +187,7 @@ func TestUrgentTaskCausesOneReminder(t *testing.T) {
 	bo := others[0]
 	ends := ana.Now().Add(5 * 24 * time.Hour).UnixMilli()
 	pears := offers("Pears")
-	pears.Listing.Expires = &ends
+	pears.ListingFields.Expires = &ends
 	ana.Does(pears)
 	bo.Does(decide.OpenProposal{Title: "Tea", Days: 7})
 	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"})

@@ -34,7 +34,7 @@ type tellerMemory struct {
 	leaderWait replica.LeaderWait
 	heard      replica.Heard
 	saved      bool // whether the store has a value for synced
-	warned     bool // whether the event log has the warning of [tellers.Unsynced] for the current absence
+	warned     bool // whether the event log has the warning of [tellers.UnsyncedWarning] for the current absence
 
 	synced   atomic.Int64 // when the node last completed a pull or read a sync file
 	awaited  atomic.Int64 // when a command last waited in vain for that
@@ -89,7 +89,7 @@ func (n *Node) updateTellerMemory(out replica.Output) {
 	}
 	if len(out.Gossip) > 0 && !n.tellers.warned && n.since(&n.tellers.synced) >= tellers.UnsyncedAfter {
 		n.tellers.warned = true
-		if why := tellers.Unsynced(n.view()); why != nil {
+		if why := tellers.UnsyncedWarning(n.view()); why != nil {
 			n.events.say(why)
 		}
 	}
@@ -132,8 +132,8 @@ func (n *Node) noteContact() {
 	}
 }
 
-// awaitContact gives a teller that is [tellers.Unsynced] up to maxPingWait to sync before it signs. After a failure
-// it does not wait again for a day.
+// awaitContact gives a teller that is [tellers.UnsyncedWarning] up to maxPingWait to sync before it signs. After a
+// failure it does not wait again for a day.
 func (n *Node) awaitContact(ctx context.Context) {
 	if n.since(&n.tellers.synced) < tellers.UnsyncedAfter || n.since(&n.tellers.awaited).Abs() < 24*time.Hour {
 		return
@@ -143,7 +143,7 @@ func (n *Node) awaitContact(ctx context.Context) {
 	defer cancel()
 	changed, err := n.Follow(ctx)
 	var wait bool
-	check := func() { wait = n.network != nil && tellers.Unsynced(n.view()) != nil }
+	check := func() { wait = n.network != nil && tellers.UnsyncedWarning(n.view()) != nil }
 	for err == nil && n.readDurable(ctx, check) == nil && wait {
 		n.Probe()
 		select {
@@ -154,7 +154,7 @@ func (n *Node) awaitContact(ctx context.Context) {
 	}
 }
 
-// CheckSynced tries to sync if this device is [tellers.Unsynced], and returns that warning if it still is. An
+// CheckSynced tries to sync if this device is [tellers.UnsyncedWarning], and returns that warning if it still is. An
 // interactive caller should then ask the user before [Node.Do], which would sign anyway.
 func (n *Node) CheckSynced(ctx context.Context) (warning error) {
 	if n.since(&n.tellers.synced) < tellers.UnsyncedAfter || n.since(&n.tellers.accepted).Abs() < 24*time.Hour {
@@ -162,7 +162,7 @@ func (n *Node) CheckSynced(ctx context.Context) (warning error) {
 	}
 	n.awaitContact(ctx)
 	err := n.Read(ctx, func(v *view.View) {
-		if why := tellers.Unsynced(v); why != nil {
+		if why := tellers.UnsyncedWarning(v); why != nil {
 			warning = why
 		}
 	})

@@ -251,7 +251,7 @@ func TestProofOfOwnEquivocationStopsSigning(t *testing.T) {
 			if err != nil {
 				t.Errorf("%s: %v", when, err)
 			}
-			return computer.SignedRecord(v, shown.Evidence)
+			return computer.SignedRecords(v, shown.Evidence)
 		})
 		if len(signed) != 2 || signed[0].Seq != signed[1].Seq || signed[0].ID == signed[1].ID {
 			t.Errorf("%s: the records shown are no fork", when)

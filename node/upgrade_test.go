@@ -71,7 +71,7 @@ func TestOldRulesLetMembersFinishAndLeave(t *testing.T) {
 		for _, amount := range []string{"1", "2", "4"} {
 			list = append(list, ana.Does(nodetest.AsEarlierRelease(payments.Pay{Who: "Bo", Amount: amount})).String())
 		}
-		listing := ana.Does(nodetest.AsEarlierRelease(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Plums")}}))
+		listing := ana.Does(nodetest.AsEarlierRelease(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Plums")}}))
 		nodetest.AwaitSame(ana, bo)
 
 		bo.Does(payments.Accept{Payment: list[0]})

@@ -74,7 +74,7 @@ func (n *Node) localStatus() view.Local {
 		h.Clock = doubt.Why
 		h.ClockBlocked = doubt.Blocked
 	}
-	h.Known = h.Joined || (secrets.Kept.Back && computer.Reaches(n.coop, secrets.Kept.Anchors))
+	h.Known = h.Joined || (secrets.Kept.Back && computer.HasLastAnchor(n.coop, secrets.Kept.Anchors))
 	none := func() []string { return nil }
 	h.Addrs, h.Relays = none, none
 	if n.network != nil {
@@ -140,6 +140,6 @@ func Look(dataDir *keys.DataDir, s *store.Store, now time.Time) (v *view.View, e
 		return nil, err
 	}
 	v = n.view()
-	v.Known = v.State != nil && (invite == nil || computer.Holds(n.coop, *invite))
+	v.Known = v.State != nil && (invite == nil || computer.MatchesInvite(n.coop, *invite))
 	return v, nil
 }

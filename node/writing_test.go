@@ -160,7 +160,7 @@ func TestPasteOfSeveralRecordsIsSignedWhole(t *testing.T) {
 
 func TestOnlyItsOwnerWritesAListingUntilItIsErased(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	pears := ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Pears")}})
+	pears := ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Pears")}})
 	nodetest.AwaitSame(ana, others[0])
 	_, err := openEditor(t, others[0], pears).try(live.Splice{Text: "Rotten"})
 	nodetest.Refuse(t, err, "field/of-another")

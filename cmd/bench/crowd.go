@@ -52,7 +52,7 @@ func (b *bench) terms() {
 		took = append(took, millis(began))
 	}
 	b.print("change of tellers, the last against the first", n, "ms", took[n-n/4:], took[:n/4])
-	peers[0].does(market.AddListing{Listing: draft(0)})
+	peers[0].does(market.AddListing{ListingFields: draft(0)})
 	closeAll(peers)
 	b.starts("start after changes of tellers", n, peers[0].dir)
 }

@@ -253,7 +253,7 @@ func seconds(since time.Time) float64 { return time.Since(since).Seconds() }
 func millis(since time.Time) float64  { return 1000 * seconds(since) }
 
 // draft returns a listing whose record is about 400 bytes long.
-func draft(i int) market.Listing {
+func draft(i int) market.ListingFields {
 	kind := "offer"
 	title := fmt.Sprintf("Brown bread number %d", i)
 	category := "Bakery"
@@ -261,7 +261,9 @@ func draft(i int) market.Listing {
 	place := "House 3"
 	text := "Sourdough of wheat and rye, baked on Fridays in the oven of the house. " +
 		"Tell me until Thursday how many you want, and fetch them from the kitchen."
-	return market.Listing{Kind: &kind, Title: &title, Category: &category, Text: &text, Price: &price, Place: &place}
+	return market.ListingFields{
+		Kind: &kind, Title: &title, Category: &category, Text: &text, Price: &price, Place: &place,
+	}
 }
 
 // write creates count listings, one command each, with the given number of concurrent writers. It returns the first
@@ -272,7 +274,7 @@ func write(p *peer, count, writers int) (took []float64) {
 		all.Go(func() {
 			for i := w; i < count; i += writers {
 				began := time.Now()
-				p.does(market.AddListing{Listing: draft(i)})
+				p.does(market.AddListing{ListingFields: draft(i)})
 				if w == 0 {
 					took = append(took, millis(began))
 				}
@@ -386,7 +388,7 @@ func spreads(peers []*peer, n int) (took, raw []float64) {
 // spread writes a listing on the first peer and returns the milliseconds until all other peers show it.
 func spread(peers []*peer, i int) float64 {
 	began := time.Now()
-	id := peers[0].does(market.AddListing{Listing: draft(i)})
+	id := peers[0].does(market.AddListing{ListingFields: draft(i)})
 	for _, p := range peers[1:] {
 		p.await(func(v view.View) bool { return v.State.Listings.Has(id) })
 	}
@@ -457,7 +459,7 @@ type drafts struct{ from, to int }
 
 func (d drafts) Records(a *command.Author) (all []command.Unsigned, err error) {
 	for i := d.from; i < d.to; i++ {
-		one, err := market.AddListing{Listing: draft(i)}.Records(a)
+		one, err := market.AddListing{ListingFields: draft(i)}.Records(a)
 		if err != nil {
 			return nil, err
 		}
@@ -557,7 +559,7 @@ func (b *bench) page() {
 // list fetches all listings that match search, page by page as the CLI does, and returns the milliseconds taken.
 func (b *bench) list(client *api.Client, search string) float64 {
 	began := time.Now()
-	for q := (marketapi.ListingsRequest{Search: search, Page: api.Page{Limit: api.PageMost}}); ; {
+	for q := (marketapi.ListingsRequest{Search: search, Page: api.Page{Limit: api.MaxPageSize}}); ; {
 		out, err := api.Call(b.ctx, client, marketapi.ListingsRoute, q)
 		check(err)
 		if len(out.Listings) == 0 {

@@ -135,8 +135,8 @@ func TestPagedListsAreShownWhole(t *testing.T) {
 	tier.Long(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	var all market.BringListings
-	for i := range 2*api.PageMost + 1 {
-		all.Listings = append(all.Listings, offerCommand(fmt.Sprint("Bread ", i)).Listing)
+	for i := range 2*api.MaxPageSize + 1 {
+		all.Listings = append(all.Listings, offerCommand(fmt.Sprint("Bread ", i)).ListingFields)
 	}
 	if _, err := ana.Do(t.Context(), all); err != nil {
 		t.Fatal(err)

@@ -224,7 +224,7 @@ func testOutdatedProgram(t *testing.T, program string) {
 	paid := newer.mustRun("Ana", "pay", "Bo", "1", "--quiet")
 	h.waitUntil("Bo holds the payment", func() bool { return h.status("Bo").Records == h.status("Ana").Records })
 	refused("has upgraded to version 9", "listing", "add", "--offer", "--title", "Eggs")
-	if s := h.status("Bo"); !messageContains(s.Broken, "install the latest version") || len(s.TasksOf(payments.TaskConfirm)) > 0 || s.Trouble > 0 {
+	if s := h.status("Bo"); !messageContains(s.Broken, "install the latest version") || len(s.TasksOf(payments.TaskAnswerPayment)) > 0 || s.Trouble > 0 {
 		t.Errorf("the older program says %+v", s)
 	}
 	h.mustRun("Bo", "down")

@@ -273,7 +273,7 @@ func (h testDir) awaitAcknowledged(k *ackedIDs, n int) {
 // offerCommand returns the command that posts an offer.
 func offerCommand(title string) market.AddListing {
 	kind := string(listing.Offer)
-	return market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}}
+	return market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title}}
 }
 
 const (

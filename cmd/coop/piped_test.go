@@ -44,7 +44,7 @@ func TestOtherProgramsParsePipedTables(t *testing.T) {
 		offer := "offer"
 		for _, cmd := range []command.Command{
 			payments.Pay{Who: "treasury", Amount: "1 euro", Note: note},
-			market.AddListing{Listing: market.Listing{Kind: &offer, Title: &note}},
+			market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &note}},
 		} {
 			if _, err := ana.Do(t.Context(), cmd); err != nil {
 				t.Fatal(err)

@@ -70,7 +70,7 @@ func (s hostedShop) decide(effect string) string {
 }
 
 func (s hostedShop) offer(title, category string, photos ...string) string {
-	return s.do(market.AddListing{Listing: market.Listing{
+	return s.do(market.AddListing{ListingFields: market.ListingFields{
 		Kind: new("offer"), Title: &title, Category: &category, Price: new("2 hour"), Photos: &photos,
 		Text: new(strings.Repeat(title+" is made **by hand** every morning. ", 8)),
 	}})

@@ -64,7 +64,7 @@ func (a *app) open() (err error) {
 	ui := web.New([32]byte{}, a.log) // the key only names the cookies
 	ui.Phone = true
 	ui.Begin(a)
-	a.current.Store(&handlers{ui, ui.EmbeddedHandler(), api.Begin(words.English, api.Process{})})
+	a.current.Store(&handlers{ui, ui.EmbeddedHandler(), api.HandlerWithoutNode(words.English, api.Process{})})
 	if a.dataDir.Empty() {
 		return nil
 	}

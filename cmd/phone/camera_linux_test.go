@@ -63,7 +63,7 @@ func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	})
 
 	var label string
-	check(t, s.Node.Read(t.Context(), func(v *view.View) { label = orders.Code{Item: "oil"}.Text(v.State) }))
+	check(t, s.Node.Read(t.Context(), func(v *view.View) { label = orders.QRCode{Item: "oil"}.Text(v.State) }))
 	showToCamera(t, video, label)
 	p.visit("/")
 	p.screenshot("second-device-home")

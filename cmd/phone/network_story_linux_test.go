@@ -21,8 +21,8 @@ func TestPhonePaysForAnotherCoopsOffer(t *testing.T) {
 	t.Parallel()
 	ana := newShop(t)
 	femi := joinNetwork(t, ana)
-	offer := market.Listing{Kind: new("offer"), Title: new("Piano tuning"), Price: new("4 euro")}
-	femi.Does(market.AddListing{Listing: offer, Shared: new(true)})
+	offer := market.ListingFields{Kind: new("offer"), Title: new("Piano tuning"), Price: new("4 euro")}
+	femi.Does(market.AddListing{ListingFields: offer, Shared: new(true)})
 	bo := newPhone(t, newAppHost(t))
 	bo.join(ana, "Bo")
 	bo.dismissNotices()

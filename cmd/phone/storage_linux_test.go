@@ -64,7 +64,7 @@ func makeMember(s *shop, name string) {
 }
 
 func newOffer(title, text string) market.AddListing {
-	return market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Text: &text}}
+	return market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: &title, Text: &text}}
 }
 
 // randomText returns text that a browser cannot compress much.

@@ -119,7 +119,7 @@ func (s *storefrontStory) openStorefront() {
 	s.sync()
 
 	offer := func(title, price, mode string) string {
-		id := s.sellerDoes(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Price: &price}})
+		id := s.sellerDoes(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: &title, Price: &price}})
 		s.sellerDoes(market.SetStock{Listing: id, Mode: mode})
 		return id
 	}

@@ -113,7 +113,7 @@ func tellStory(t *testing.T, shop *shop, bo *phone) {
 	if len(baskets) != 1 || baskets[0].Who.Name != "Bo" || baskets[0].Charge != "3.00" {
 		t.Errorf("the shop has the baskets %+v", baskets)
 	}
-	payments := shop.status().TasksOf(payments.TaskConfirm)
+	payments := shop.status().TasksOf(payments.TaskAnswerPayment)
 	if len(payments) != 1 || payments[0].Payment.From.Name != "Bo" || payments[0].Payment.Amount != "4.40" {
 		t.Errorf("the shop has the payments %+v", payments)
 	}

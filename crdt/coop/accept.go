@@ -75,9 +75,9 @@ func (c *Coop) WhyNot(device record.Key) error {
 // Claim holds the facts that [Coop.Takes] needs about a record. It depends only on
 // the record, so a waiting record can be rechecked without reading it again.
 type Claim struct {
-	Device      record.Key
-	founding    bool
-	joinRequest *history.Introduction // set if the record is a device's first and carries its own device grant
+	Device   record.Key
+	founding bool
+	grant    *history.Introduction // set if the record is a device's first and carries its own device grant
 }
 
 // ClaimOf returns a record's claim, verifying the signatures on its device grant if
@@ -89,7 +89,7 @@ func ClaimOf(r *record.Record) Claim {
 	}
 	for _, in := range member.Introduces(r) {
 		if in.Device == r.Device {
-			claim.joinRequest = &in
+			claim.grant = &in
 			break
 		}
 	}
@@ -99,8 +99,8 @@ func ClaimOf(r *record.Record) Claim {
 // OfDevice returns the claim of an ordinary record by a device.
 func OfDevice(device record.Key) Claim { return Claim{Device: device} }
 
-// JoinRequest reports whether the record is one by which a new device adds itself.
-func (cl Claim) JoinRequest() bool { return cl.joinRequest != nil }
+// HasGrant reports whether the record is one by which a new device adds itself.
+func (cl Claim) HasGrant() bool { return cl.grant != nil }
 
 // Takes reports whether a record may be accepted from a peer in its own right,
 // rather than as an ancestor of another. That holds for the founding record, for a
@@ -119,7 +119,7 @@ func (c *Coop) Takes(cl Claim) bool {
 	if c.introduced(cl.Device) && !c.committed.removed(cl.Device) && !c.forked(cl.Device) {
 		return true
 	}
-	return cl.joinRequest != nil && c.mayAdd(cl.Device, cl.joinRequest.Member, cl.joinRequest.SignedBy)
+	return cl.grant != nil && c.mayAdd(cl.Device, cl.grant.Member, cl.grant.SignedBy)
 }
 
 // MayAdd reports whether a device grant signed by this root key would be accepted.
@@ -164,7 +164,7 @@ func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool
 func (c *Coop) Uncovered(own record.Key) []history.Ref {
 	c.settle()
 	bare := c.uncovered(own, record.ID{}, func(d record.Key) bool {
-		return !c.Stands(d) || c.exceedsJoinRequestLimit(d)
+		return !c.Stands(d) || c.exceedsGrantLimit(d)
 	})
 	asked := map[record.ID]bool{}
 	for _, device := range c.h.Forked() {
@@ -187,19 +187,19 @@ func (c *Coop) uncovered(own record.Key, but record.ID, needs func(record.Key) b
 	return slices.DeleteFunc(bare, func(tip history.Ref) bool { return !needs(c.h.At(tip).Device) })
 }
 
-// exceedsJoinRequestLimit reports whether a device added itself, is not committed yet,
+// exceedsGrantLimit reports whether a device added itself, is not committed yet,
 // and has a root key that reached the grant limit on this node.
-func (c *Coop) exceedsJoinRequestLimit(device record.Key) bool {
+func (c *Coop) exceedsGrantLimit(device record.Key) bool {
 	root, own := c.joinRequestOf[device]
 	return own && c.joinRequests[root] >= member.MaxDevices && !c.committed.People.Devices.Has(device)
 }
 
-// noteJoinRequest counts self-added devices by the root key that signed their device grant.
-func (c *Coop) noteJoinRequest(r *record.Record) {
+// noteGrant counts self-added devices by the root key that signed their device grant.
+func (c *Coop) noteGrant(r *record.Record) {
 	claim := ClaimOf(r)
-	if _, known := c.joinRequestOf[r.Device]; known || claim.joinRequest == nil {
+	if _, known := c.joinRequestOf[r.Device]; known || claim.grant == nil {
 		return
 	}
-	c.joinRequestOf[r.Device] = claim.joinRequest.SignedBy
-	c.joinRequests[claim.joinRequest.SignedBy]++
+	c.joinRequestOf[r.Device] = claim.grant.SignedBy
+	c.joinRequests[claim.grant.SignedBy]++
 }

@@ -199,7 +199,7 @@ func (c *Coop) applyRecord(ref history.Ref) {
 	if mayBeCheckpoint(c.h.At(ref)) {
 		c.checkpointsAdded++
 	}
-	c.noteJoinRequest(c.adding)
+	c.noteGrant(c.adding)
 	c.applyEdit(ref)
 	c.enqueueAdded(ref)
 	c.staleLog = true

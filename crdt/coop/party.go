@@ -52,11 +52,11 @@ func (c *Coop) Party(cl Claim) Party {
 		return Party{}
 	}
 	// a known device is accepted whoever signed its device grant
-	byRequest := cl.joinRequest != nil && !c.introduced(cl.Device)
+	byRequest := cl.grant != nil && !c.introduced(cl.Device)
 	for _, a := range []*Acts{c.committed, c.layer, cmp.Or(c.lenient, c.layer)} {
 		d, ok := a.People.Devices.Get(cl.Device)
 		if byRequest {
-			d.Member, ok = a.People.Persons.Get(cl.joinRequest.Member)
+			d.Member, ok = a.People.Persons.Get(cl.grant.Member)
 		}
 		if ok && c.committed.People.Members.Has(d.Member) {
 			return Party{Person: d.Member}
@@ -66,8 +66,8 @@ func (c *Coop) Party(cl Claim) Party {
 		}
 	}
 	by, ok := c.h.IntroducedBy(cl.Device)
-	if !ok && cl.joinRequest != nil {
-		by, ok = c.h.RootIntroducedBy(cl.joinRequest.SignedBy)
+	if !ok && cl.grant != nil {
+		by, ok = c.h.RootIntroducedBy(cl.grant.SignedBy)
 	}
 	if !ok {
 		return Party{}

@@ -225,7 +225,7 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	}
 	c.stored = anchors
 	for _, ref := range c.h.OfKind(member.KindDeviceAdd) {
-		c.noteJoinRequest(load(ref))
+		c.noteGrant(load(ref))
 	}
 	for _, ref := range c.h.OfKind(member.KindForcedChange) {
 		c.noteForcedChange(ref)

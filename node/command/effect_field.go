@@ -15,7 +15,7 @@ type Field struct {
 
 	Choices func(*view.View) []Choice // what a form offers; nil if the value is typed
 	Syntax  []string                  // its alternative placeholders in help, each with its leading separator
-	Scan    scanner                   // nil if the scanner of an earlier field supplies the value
+	Scan    Scanner                   // nil if the scanner of an earlier field supplies the value
 
 	// Family, if it is not nil, returns further controls that depend on the co-op. Their names begin with the field's
 	// name and a hyphen.
@@ -115,7 +115,7 @@ func Offering(choices func(*view.View) []Choice, f Field) Field {
 }
 
 // ScannedBy returns f with another scanner.
-func ScannedBy(scan scanner, f Field) Field {
+func ScannedBy(scan Scanner, f Field) Field {
 	f.Scan = scan
 	return f
 }

@@ -12,9 +12,9 @@ import (
 // ErrSyntax reports that the details of an effect do not match its syntax.
 var ErrSyntax = errors.New("wrong syntax")
 
-// scanner takes the value of the field name from the front of text, stores it in
+// Scanner takes the value of the field name from the front of text, stores it in
 // values, and returns the text that remains.
-type scanner func(a *Author, name, text string, values Values) (rest string, err error)
+type Scanner func(a *Author, name, text string, values Values) (rest string, err error)
 
 // ParseEffect parses an effect in the text syntax KIND:DETAILS.
 func (a *Author) ParseEffect(typed string) (proposal.Effect, error) {

@@ -55,5 +55,5 @@ func (a *Author) ReadPhotos(names *[]string, were []listing.Photo) (all []listin
 	return all, nil
 }
 
-// MaxNamed is how many accounts get a warning of their own.
-const MaxNamed = 10
+// MaxWarnings is how many accounts get a warning of their own.
+const MaxWarnings = 10

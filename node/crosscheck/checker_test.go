@@ -100,7 +100,7 @@ func mismatchReports(t *testing.T, h *nodetest.House) (found []computer.Trouble)
 }
 
 func rename(h *nodetest.House, id record.ID, title string) {
-	h.Does(market.EditListing{ID: id.String(), Listing: market.Listing{Title: &title}})
+	h.Does(market.EditListing{ID: id.String(), ListingFields: market.ListingFields{Title: &title}})
 }
 
 // TestCheckReportsMismatchAndSurvivesCrash checks that a mismatch is reported with the document and both values,

@@ -24,7 +24,7 @@ const maxOffered = 2 * maxWaiting
 
 // entry is a request in a [Book].
 type entry struct {
-	view.Request
+	view.CustomerRequest
 	Offered bool `json:"offered"` // whether the host may still have it
 
 	Revision int64       `json:"revision,omitempty"` // rises when a seller corrects, declines or purges it
@@ -45,8 +45,8 @@ func (e *entry) revise() { e.Revision = max(e.Revision+1, time.Now().UnixMilli()
 // A Book holds the requests on a seller's device. It is safe for concurrent use.
 type Book struct {
 	folder   folder
-	snapshot atomic.Pointer[[]view.Request] // so that the node's event loop never waits for a write
-	useless  sync.Map                       // the IDs of the copies that need not be opened again
+	snapshot atomic.Pointer[[]view.CustomerRequest] // so that the node's event loop never waits for a write
+	useless  sync.Map                               // the IDs of the copies that need not be opened again
 
 	sharing    sync.Mutex // held by [Book.Share], so that no copy is written twice
 	mu         sync.Mutex
@@ -66,19 +66,19 @@ func OpenBook(dir string) (*Book, error) {
 }
 
 // All returns the requests, oldest first. The caller must not modify them.
-func (b *Book) All() []view.Request { return *b.snapshot.Load() }
+func (b *Book) All() []view.CustomerRequest { return *b.snapshot.Load() }
 
 func (b *Book) publish() {
-	var all []view.Request
+	var all []view.CustomerRequest
 	for _, e := range b.entries {
-		all = append(all, e.Request)
+		all = append(all, e.CustomerRequest)
 	}
 	for _, id := range b.unreadable {
 		if _, known := b.entries[id]; !known {
-			all = append(all, view.Request{ID: id, Unreadable: true})
+			all = append(all, view.CustomerRequest{ID: id, Unreadable: true})
 		}
 	}
-	slices.SortFunc(all, func(x, y view.Request) int {
+	slices.SortFunc(all, func(x, y view.CustomerRequest) int {
 		return cmp.Or(x.Received.Compare(y.Received), x.ID.Compare(y.ID))
 	})
 	b.snapshot.Store(&all)
@@ -103,10 +103,10 @@ func (b *Book) remove(id record.ID) error {
 }
 
 // Change edits a request durably, and creates it if necessary.
-func (b *Book) Change(id record.ID, edit func(*view.Request)) error {
+func (b *Book) Change(id record.ID, edit func(*view.CustomerRequest)) error {
 	return b.change(id, func(e *entry) {
-		before := e.Request
-		edit(&e.Request)
+		before := e.CustomerRequest
+		edit(&e.CustomerRequest)
 		if e.Customer != before.Customer || e.Reply.Declined != before.Reply.Declined {
 			e.Purged = false
 			e.revise()
@@ -134,7 +134,7 @@ func (b *Book) Purge(id record.ID) error { return b.forget(id, true) }
 
 func (b *Book) forget(id record.ID, everywhere bool) error {
 	err := b.change(id, func(e *entry) {
-		e.Request, e.Purged = anonymous(e.Request), everywhere
+		e.CustomerRequest, e.Purged = anonymous(e.CustomerRequest), everywhere
 		e.Reply.State = view.ReplyPending
 		if everywhere {
 			e.revise()
@@ -149,7 +149,7 @@ func (b *Book) Expire(s *coop.State, now time.Time) (err error) {
 	defer b.mu.Unlock()
 	for id, e := range b.entries {
 		switch age := now.Sub(e.Received); {
-		case isExpired(s, e.Request, now):
+		case isExpired(s, e.CustomerRequest, now):
 			err = errors.Join(err, b.remove(id))
 		case e.Offered && age > keptByHost+day: // the day allows for clocks that differ
 			err = errors.Join(err, b.put(e.withdrawn()))
@@ -158,7 +158,7 @@ func (b *Book) Expire(s *coop.State, now time.Time) (err error) {
 	return err
 }
 
-func isExpired(s *coop.State, r view.Request, now time.Time) bool {
+func isExpired(s *coop.State, r view.CustomerRequest, now time.Time) bool {
 	x, sold := s.Sales.BySource(r.ID)
 	return (!sold && now.Sub(r.Received) > keptUnsold) ||
 		(x.Closed != 0 && now.Sub(time.UnixMilli(x.Closed)) > keptAfterEnd)
@@ -262,7 +262,7 @@ func (b *Book) noteSent(l Letter, emailed bool) error {
 
 // receive stores a new request. The host wrote it, so only what a customer could have typed is kept.
 func (b *Book) receive(sealed []byte, device *record.Private, now time.Time) error {
-	var r view.Request
+	var r view.CustomerRequest
 	plain, err := seal.Unbox(sealed, device)
 	if err == nil {
 		err = json.Unmarshal(plain, &r)
@@ -277,7 +277,7 @@ func (b *Book) receive(sealed []byte, device *record.Private, now time.Time) err
 		r.Received = now
 	}
 	r.Customer, r.Reply = Clean(r.Customer), view.Reply{}
-	return b.put(entry{Request: r, Offered: true})
+	return b.put(entry{CustomerRequest: r, Offered: true})
 }
 
 // Clean removes control characters and stray spaces from a customer's details.

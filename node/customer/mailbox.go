@@ -24,7 +24,7 @@ type Envelope struct {
 	Seller   record.ID    `json:"seller"` // see [sales.Product]
 	Readers  []record.Key `json:"readers"`
 	Received time.Time    `json:"received"`
-	Sealed   []byte       `json:"sealed,omitempty"` // a [view.Request] for the readers
+	Sealed   []byte       `json:"sealed,omitempty"` // a [view.CustomerRequest] for the readers
 	Declined bool         `json:"declined,omitempty"`
 	Emailed  bool         `json:"emailed,omitempty"`
 
@@ -33,7 +33,7 @@ type Envelope struct {
 	Receipt   []byte           `json:"receipt,omitempty"`   // see [Receipt]
 	Cancelled bool             `json:"cancelled,omitempty"` // by the customer
 	Lapsed    bool             `json:"lapsed,omitempty"`    // whether nobody answered in time
-	Cancels   record.ID        `json:"cancels,omitzero"`    // see [view.Request]
+	Cancels   record.ID        `json:"cancels,omitzero"`    // see [view.CustomerRequest]
 	Updates   int              `json:"updates,omitempty"`   // the number of emails after the first
 	Told      string           `json:"told,omitempty"`      // the stage that the last of them was about
 }
@@ -43,7 +43,7 @@ func (e Envelope) waitsFor(device record.Key) bool {
 }
 
 // Seal splits an order into one request for each payee, unit and day, and encrypts each to its sellers' devices.
-func Seal(v *view.View, order view.Request) (all []Envelope, err error) {
+func Seal(v *view.View, order view.CustomerRequest) (all []Envelope, err error) {
 	products := sales.PublicProductsFor(v.State, v.Now, order.Items)
 	var lines []sales.QuoteLine
 	for _, item := range order.Items {
@@ -54,7 +54,9 @@ func Seal(v *view.View, order view.Request) (all []Envelope, err error) {
 		lines = append(lines, sales.QuoteLine{Product: p, Item: item})
 	}
 	for _, part := range sales.SplitCart(v.State, lines) {
-		r := view.Request{Received: v.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt}
+		r := view.CustomerRequest{
+			Received: v.Now, Customer: order.Customer, Language: order.Language, Receipt: order.Receipt,
+		}
 		first, wanted := part[0].Product, map[string]int64{}
 		for _, l := range part {
 			r.Items = append(r.Items, l.Product.Show(l.Item))
@@ -77,7 +79,7 @@ func Seal(v *view.View, order view.Request) (all []Envelope, err error) {
 }
 
 // seal encrypts r to the readers of e.
-func (e *Envelope) seal(r view.Request) (err error) {
+func (e *Envelope) seal(r view.CustomerRequest) (err error) {
 	e.Readers = e.Readers[:min(len(e.Readers), maxReaders)]
 	r.Readers, r.Pooled = e.Readers, e.Seller == record.ID{}
 	e.Sealed, err = seal.Box(encode(r), e.Readers)
@@ -152,12 +154,12 @@ func (m *Mailbox) Expire(now time.Time) {
 }
 
 // Waiting returns the unanswered requests for any of some devices. They have only what a reminder needs.
-func (m *Mailbox) Waiting(devices []record.Key) (all []view.Request) {
+func (m *Mailbox) Waiting(devices []record.Key) (all []view.CustomerRequest) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, e := range m.all {
 		if slices.ContainsFunc(devices, e.waitsFor) {
-			all = append(all, view.Request{ID: e.ID, Received: e.Received, Cancels: e.Cancels})
+			all = append(all, view.CustomerRequest{ID: e.ID, Received: e.Received, Cancels: e.Cancels})
 		}
 	}
 	return all

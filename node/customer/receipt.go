@@ -19,7 +19,7 @@ import (
 
 // A Receipt is one request as its customer may see it again. It lacks their contact.
 type Receipt struct {
-	view.Request
+	view.CustomerRequest
 	Refused   bool // whether a seller declined it, or nobody answered in time
 	Cancelled bool // whether the customer has asked to cancel it
 }
@@ -32,7 +32,7 @@ func derive(label, key string) []byte {
 func receiptCipher(key string) cipher.AEAD { return seal.Cipher([32]byte(derive("key", key))) }
 
 // addReceipt stores r in e for whoever has its key.
-func (e *Envelope) addReceipt(r view.Request) {
+func (e *Envelope) addReceipt(r view.CustomerRequest) {
 	key := r.Receipt
 	r.Customer.Contact, r.Receipt = "", ""
 	e.Finder, e.Receipt = derive("finder", key), receiptCipher(key).Seal(nil, nil, encode(r), e.ID[:])
@@ -49,7 +49,7 @@ func (m *Mailbox) Receipts(key string) (all []Receipt) {
 		}
 		r := Receipt{Refused: e.Declined || e.Lapsed, Cancelled: e.Cancelled}
 		plain, err := receiptCipher(key).Open(nil, nil, e.Receipt, e.ID[:])
-		if err == nil && json.Unmarshal(plain, &r.Request) == nil {
+		if err == nil && json.Unmarshal(plain, &r.CustomerRequest) == nil {
 			all = append(all, r)
 		}
 	}
@@ -75,7 +75,7 @@ func (m *Mailbox) Cancel(r Receipt, now time.Time) error {
 			e.Readers = append([]record.Key{device}, e.Readers...)
 		}
 	}
-	if err := e.seal(view.Request{ID: id, Received: now, Customer: r.Customer, Cancels: r.ID}); err != nil {
+	if err := e.seal(view.CustomerRequest{ID: id, Received: now, Customer: r.Customer, Cancels: r.ID}); err != nil {
 		return err
 	}
 	original.Cancelled, original.Sealed = true, nil

@@ -36,16 +36,16 @@ const (
 
 // sharedRequest is the content of a copy. Without a customer, it says that the request was declined or forgotten.
 type sharedRequest struct {
-	view.Request
+	view.CustomerRequest
 	Revision int64 `json:"revision"`
 	Purged   bool  `json:"purged,omitempty"`
 }
 
 // pack returns the text of a copy of e. It is compressed, so that an order of fifty lines fits a document.
 func (e entry) pack() string {
-	c := sharedRequest{e.Request, e.Revision, e.Purged}
+	c := sharedRequest{e.CustomerRequest, e.Revision, e.Purged}
 	if c.Reply, c.Readers, c.Items = (view.Reply{}), nil, slices.Clone(e.Items); e.Reply.Declined {
-		c.Request = anonymous(e.Request)
+		c.CustomerRequest = anonymous(e.CustomerRequest)
 	}
 	for i, item := range c.Items {
 		if item.Seen.IsOrdered() { // its order and code identify it
@@ -63,14 +63,14 @@ func unpack(text string) (c sharedRequest, err error) {
 	plain := flate.NewReader(base64.NewDecoder(base64.RawStdEncoding, strings.NewReader(text)))
 	err = json.NewDecoder(io.LimitReader(plain, maxCopyBytes)).Decode(&c)
 	if c.Customer, c.Reply, c.Unreadable = Clean(c.Customer), (view.Reply{}), false; c.Customer == (view.Customer{}) {
-		c.Request = anonymous(c.Request)
+		c.CustomerRequest = anonymous(c.CustomerRequest)
 	}
 	return c, err
 }
 
 // anonymous returns what remains of a request that was declined elsewhere, or forgotten.
-func anonymous(r view.Request) view.Request {
-	return view.Request{ID: r.ID, Received: r.Received, Cancels: r.Cancels, Pooled: r.IsPooled(),
+func anonymous(r view.CustomerRequest) view.CustomerRequest {
+	return view.CustomerRequest{ID: r.ID, Received: r.Received, Cancels: r.Cancels, Pooled: r.IsPooled(),
 		Reply: view.Reply{State: view.ReplyManual, Declined: true}}
 }
 
@@ -136,7 +136,7 @@ func (s *sharing) read(v *view.View) {
 			shared[id] = c.Revision
 		}
 		if author.ID == v.Me.ID && (c.Revision < e.Revision || (c.Named && e.Customer == view.Customer{}) ||
-			isExpired(v.State, e.Request, v.Now)) {
+			isExpired(v.State, e.CustomerRequest, v.Now)) {
 			s.due = append(s.due, sales.EraseRequest(t.ID))
 		}
 	}
@@ -177,7 +177,7 @@ func (s *sharing) open(v *view.View, t sealed.Text, author member.Member) {
 	if !mine && (!people.MayBuy(author) || x.Own) {
 		c.Revision = unvouched
 	}
-	nameless, stale := c.Customer == view.Customer{}, err != nil || isExpired(v.State, c.Request, v.Now)
+	nameless, stale := c.Customer == view.Customer{}, err != nil || isExpired(v.State, c.CustomerRequest, v.Now)
 	switch {
 	case stale && mine:
 		s.due = append(s.due, sales.EraseRequest(t.ID))
@@ -194,7 +194,7 @@ func (s *sharing) open(v *view.View, t sealed.Text, author member.Member) {
 func (e entry) isNeededBy(v *view.View, devices []record.Key) bool {
 	x, sold := v.State.Sales.BySource(e.ID)
 	switch {
-	case isExpired(v.State, e.Request, v.Now):
+	case isExpired(v.State, e.CustomerRequest, v.Now):
 		return false
 	case e.Reply.Declined && len(e.Copies) > 0:
 		return !slices.ContainsFunc(e.Copies, func(c knownCopy) bool { return c.Revision >= e.Revision })
@@ -219,7 +219,7 @@ func (s *sharing) store() (err error) {
 		named := c.Customer != view.Customer{}
 		switch {
 		case !known, c.Revision > e.Revision && (!named || e.Reply.Declined || e.Revision == unvouched):
-			e.Request = c.Request
+			e.CustomerRequest = c.CustomerRequest
 			e.Revision = c.Revision
 			e.Purged = c.Purged
 			e.Offered = named && (len(c.Items) > 0 || c.Cancels != record.ID{})

@@ -45,7 +45,7 @@ func reads(t *testing.T, h *nodetest.House, file []byte) *filesync.Came {
 
 func offers(h *nodetest.House, title string) record.ID {
 	offer := "offer"
-	return h.Does(market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title}})
+	return h.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &title}})
 }
 
 // TestOnlyRecipientsOpenSyncFile checks that a sync file opens for its recipients, and not for anyone removed before
@@ -248,7 +248,7 @@ func TestFullDiskStillAllowsExport(t *testing.T) {
 	if err := ana.Store.Close(); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := ana.Do(t.Context(), market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title}}); err == nil {
+	if _, err := ana.Do(t.Context(), market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &title}}); err == nil {
 		t.Fatal("it stores something")
 	}
 	if _, note, err := ana.FileSyncer().Have(t.Context()); err != nil || note == "" {

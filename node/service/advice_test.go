@@ -267,7 +267,7 @@ func TestUnreachableTellersAreReportedAfterALongWeekend(t *testing.T) {
 	bo, chi, houses := others[0], others[1], append([]*nodetest.House{ana}, others...)
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, houses[:4]...)
 	nodetest.AwaitSame(houses...)
-	stuck := func() *reason.Reason { return nodetest.Ask(ana, tellers.Stuck) }
+	stuck := func() *reason.Reason { return nodetest.Ask(ana, tellers.StuckAdvice) }
 	silent := func(when string) {
 		t.Helper()
 		if got := stuck(); got != nil {
@@ -358,7 +358,7 @@ func TestBackdatedActsDoNotSilenceTheAlarm(t *testing.T) {
 	for wait, want := range map[time.Duration]bool{29 * day: false, 31 * day: true} {
 		got := nodetest.Ask(bo, func(v *view.View) *reason.Reason {
 			v.Now = v.Now.Add(wait)
-			return tellers.Stuck(v)
+			return tellers.StuckAdvice(v)
 		})
 		if (got != nil) != want {
 			t.Errorf("after %v the advice is %v", wait, got)
@@ -411,7 +411,7 @@ func TestRecoveryIsNotAdvisedForSoleTeller(t *testing.T) {
 		tablet := nodetest.Join(t, street, bo.RecoveryCode("Ana"), "Ana's tablet")
 		street.Meet(bo, tablet)
 		bo.Await("a card", func(v *view.View) bool { return len(v.PendingJoins()) == 1 && len(v.Peers) == len(others) })
-		wants := nodetest.Ask(bo, func(v *view.View) *reason.Reason { return people.Wants(v, v.PendingJoins()[0]) })
+		wants := nodetest.Ask(bo, func(v *view.View) *reason.Reason { return people.DescribeJoinRequest(v, v.PendingJoins()[0]) })
 		first := nodetest.Within(wants, "recover/tellers-first")
 		if first == nil || !nodetest.Says(first, tt.want) || nodetest.Says(wants, "propose") {
 			t.Errorf("with %v the card asks %v", tt.others, wants)
@@ -437,7 +437,7 @@ func TestUncommittedDeviceCannotBecomeTeller(t *testing.T) {
 	_, err := bo.ForceChange(t.Context(), tellers.ReplaceTellers{Tellers: []string{"Bo", "Chi"}})
 	nodetest.Refuse(t, err, "reseat/device-not-minuted", table.See().Device.Short())
 	bo.Sleep(time.Minute)
-	seats := typed(bo, nodetest.Ask(bo, tellers.Stuck), "reseat/sign-others", 2)
+	seats := typed(bo, nodetest.Ask(bo, tellers.StuckAdvice), "reseat/sign-others", 2)
 	if slices.Sort(seats); !slices.Equal(seats, []string{"Bo", "Dora"}) {
 		t.Errorf("Bo is told to type %v", seats)
 	}

@@ -14,7 +14,7 @@ import (
 
 func (p *person) priceOf(typed string) string {
 	p.t.Helper()
-	id := p.mustRun(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Help"), Price: &typed}})
+	id := p.mustRun(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Help"), Price: &typed}})
 	l, _ := p.state().Listings.Get(id)
 	return l.Draft().Price
 }
@@ -90,6 +90,6 @@ func TestPriceAssumesOnlyUnit(t *testing.T) {
 		t.Errorf("the price is %q", got)
 	}
 	_, ana = foundWith(t, "loaf", "egg")
-	ana.refused(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Jam"), Price: new("1,50")}},
+	ana.refused(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Jam"), Price: new("1,50")}},
 		"field/wrong", "price/no-unit", "loaf")
 }

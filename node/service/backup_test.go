@@ -17,7 +17,7 @@ func TestBackupIsDueOnlyForRecordsAtRisk(t *testing.T) {
 	bo := others[0]
 	due := func(h *nodetest.House, want string) {
 		t.Helper()
-		got := nodetest.Ask(h, func(v *view.View) *reason.Reason { return computer.BackupDue(v, peers.Kept(v)) })
+		got := nodetest.Ask(h, func(v *view.View) *reason.Reason { return computer.BackupDue(v, peers.Unshared(v)) })
 		if got == nil {
 			got = &reason.Reason{}
 		}

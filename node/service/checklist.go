@@ -72,17 +72,17 @@ func foundingSteps(v *view.View) []Step {
 		if m.Full() {
 			members++
 		}
-		if members >= tellers.TellersWanted { // more would change no step
+		if members >= tellers.Wanted { // more would change no step
 			break
 		}
 	}
-	enoughTellers := len(v.State.People.Tellers) >= tellers.TellersWanted
+	enoughTellers := len(v.State.People.Tellers) >= tellers.Wanted
 	steps := []Step{
 		{Name: StepInvite, Done: joined > 1},
 		{Name: StepMembers, Done: members > 1, Blocked: joined <= 1},
-		{Name: StepTellers, Done: enoughTellers, Blocked: !enoughTellers && members < tellers.TellersWanted},
+		{Name: StepTellers, Done: enoughTellers, Blocked: !enoughTellers && members < tellers.Wanted},
 	}
-	if !enoughTellers && len(v.State.People.Voters()) >= tellers.TellersWanted && tellers.TooFewComputers(v) {
+	if !enoughTellers && len(v.State.People.Voters()) >= tellers.Wanted && tellers.TooFewComputers(v) {
 		return steps[:len(steps)-1]
 	}
 	return steps

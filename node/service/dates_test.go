@@ -18,7 +18,7 @@ func TestOnlyDatesThatDependOnNowNeedATrustedClock(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, day := others[0], func(n int) string { return ana.Now().AddDate(0, 0, n).Format(time.DateOnly) }
 	weekly := ana.Does(weeklyOrder(ana)).String()
-	offer := market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Repair"), Price: new("1 hour")}}
+	offer := market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Repair"), Price: new("1 hour")}}
 	own, other := ana.Does(offer).String(), bo.Does(offer).String()
 	nodetest.AwaitSame(ana, bo)
 	deal := bo.Does(market.RequestDeal{Listing: own}).String()

@@ -88,7 +88,7 @@ func TestSilentSessionDoesNotLiftTheOfflineLimit(t *testing.T) {
 	bo := others[0]
 	nodetest.Refuse(t, nodetest.Ask(bo, func(v *view.View) error {
 		v.AskedAt = v.Now.Add(time.Millisecond)
-		return payments.Offline(v, "hour", 1200)
+		return payments.OfflineLimitError(v, "hour", 1200)
 	}), "payment/offline")
 	time.Sleep(300 * time.Millisecond) // so that the teller has to answer first
 	bo.Does(payments.Pay{Who: "Ana", Amount: "12"})

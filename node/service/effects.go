@@ -37,7 +37,7 @@ var AllEffects = byGroup(slices.Concat(
 	decide.MeetingEffects,
 	banking.BankEffects,
 	payments.FundEffects,
-	books.BooksEffects,
+	books.Effects,
 	years.YearEffects,
 	decide.BoardEffects,
 	people.ClassEffects,

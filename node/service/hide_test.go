@@ -12,7 +12,7 @@ import (
 func TestModeratorHidesAndRestoresContent(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
-	id := ana.mustRun(market.AddListing{Listing: offer("Watches", "")})
+	id := ana.mustRun(market.AddListing{ListingFields: offer("Watches", "")})
 	bo.refused(market.Hide{ID: id.String(), Why: "stolen"}, "hide/no-moderator")
 	ana.decides("office:Bo,moderator")
 	bo.refused(market.Hide{ID: id.String()}, "hide/no-reason")

@@ -12,15 +12,15 @@ import (
 // TestImportMatchesPlausibly checks which listing each row of next week's price list updates.
 func TestImportMatchesPlausibly(t *testing.T) {
 	_, ana := found(t)
-	file := func(rows string) market.Import {
-		return market.Import{File: []byte("code,name,price\n" + rows), Unit: "hour"}
+	file := func(rows string) market.ImportListings {
+		return market.ImportListings{File: []byte("code,name,price\n" + rows), Unit: "hour"}
 	}
 	if _, err := ana.tryRun(file("01,Apples,2\n02,Pears,3\n")); err != nil {
 		t.Fatal(err)
 	}
 	trusting := file("01,Onions,2\n02,Pears,3\n")
 	trusting.TrustCodes = true
-	for want, cmd := range map[string]market.Import{
+	for want, cmd := range map[string]market.ImportListings{
 		"[] [] [] []": file("1,Apples,2\n2,Pears,3\n"),
 		"[] [] [{2 Apples price 2 hour 5 hour true} {3 Pears price 3 hour 4 hour false}] []": file("01,Apples,5\n02,Pears,4\n"),
 		"[] [] [{2 Apples title Apples Red apples false}] []":                                file("01,Red apples,2\n02,Pears,3\n"),

@@ -21,7 +21,7 @@ func TestOnlyClosestWordsAreSuggested(t *testing.T) {
 		"zebra bred":     "zebra Bread",
 		"хлеп":           "Хлеб",
 	} {
-		n := market.NewNear(search)
+		n := market.NewSpeller(search)
 		n.Read("Bread, fresh", "Crème brûlée")
 		n.Read("bicycle repair", "Хлеб")
 		if got := n.Words(); got != want {

@@ -16,27 +16,27 @@ import (
 )
 
 // offer returns a listing with the usual fields.
-func offer(title, price string) market.Listing {
+func offer(title, price string) market.ListingFields {
 	kind := string(listing.Offer)
-	return market.Listing{Kind: &kind, Title: &title, Price: &price}
+	return market.ListingFields{Kind: &kind, Title: &title, Price: &price}
 }
 
 func TestListingsCanBeClosedReopenedAndDiscussed(t *testing.T) {
 	w, ana := found(t)
 	bo := w.join(ana, "Bo")
-	id := ana.mustRun(market.AddListing{Listing: offer("Apples", "2 hour")})
+	id := ana.mustRun(market.AddListing{ListingFields: offer("Apples", "2 hour")})
 	typed, title := id.String(), "Red apples"
-	edit := func(typed string, l market.Listing) market.EditListing {
-		return market.EditListing{ID: typed, Listing: l}
+	edit := func(typed string, l market.ListingFields) market.EditListing {
+		return market.EditListing{ID: typed, ListingFields: l}
 	}
-	retitle, below := market.Listing{Title: &title}, "-1 hour"
+	retitle, below := market.ListingFields{Title: &title}, "-1 hour"
 	bo.refused(edit(typed, retitle), "field/of-another", "title")
-	ana.refused(edit(typed, market.Listing{}), "document/nothing-changed")
-	ana.refused(edit(typed, market.Listing{Price: &below}), "field/wrong", "price, amount/below-zero")
+	ana.refused(edit(typed, market.ListingFields{}), "document/nothing-changed")
+	ana.refused(edit(typed, market.ListingFields{Price: &below}), "field/wrong", "price, amount/below-zero")
 	ana.refused(edit(typed[:3], retitle), "listing/short-id", typed[:3]+", 4")
 	ana.refused(edit("2222", retitle), "listing/none", "2222")
 	ana.mustRun(edit(typed[:6], retitle))
-	ana.refused(market.AddListing{Listing: offer("", "")}, "field/wrong", "title/empty")
+	ana.refused(market.AddListing{ListingFields: offer("", "")}, "field/wrong", "title/empty")
 	bo.refused(market.CloseListing{ID: typed}, "field/of-another", "status")
 	ana.mustRun(market.CloseListing{ID: typed})
 	ana.refused(market.CloseListing{ID: typed}, "listing/closed-already")
@@ -55,27 +55,27 @@ func TestListingExpiryMustBeInFuture(t *testing.T) {
 	soup := func(ends time.Time) market.AddListing {
 		l, at := offer("Soup", ""), ends.UnixMilli()
 		l.Expires = &at
-		return market.AddListing{Listing: l}
+		return market.AddListing{ListingFields: l}
 	}
 	ana.refused(soup(w.now.Add(-time.Hour)), "listing/ended")
 	ana.clockDoubt = reason.New("clock/set-back")
 	ana.refused(soup(w.now.Add(oneDay)), "clock/set-back")
-	ana.mustRun(market.AddListing{Listing: offer("Soup", "")}) // has no expiry date
+	ana.mustRun(market.AddListing{ListingFields: offer("Soup", "")}) // has no expiry date
 	ana.clockDoubt = nil
 	id := ana.mustRun(soup(w.now.Add(oneDay)))
 	w.now = w.now.Add(2 * oneDay)
 	title := "Cold soup"
-	ana.mustRun(market.EditListing{ID: id.String(), Listing: market.Listing{Title: &title}}) // keeps its expiry date
+	ana.mustRun(market.EditListing{ID: id.String(), ListingFields: market.ListingFields{Title: &title}}) // keeps its expiry date
 }
 
 func TestBringListingsSkipsDuplicates(t *testing.T) {
 	w, ana := found(t)
 	eggs := offer("Eggs", "3 hour")
 	eggs.Tags = &[]string{"fresh"}
-	w.join(ana, "Bo").mustRun(market.AddListing{Listing: eggs}) // another member's listing is not a duplicate
+	w.join(ana, "Bo").mustRun(market.AddListing{ListingFields: eggs}) // another member's listing is not a duplicate
 	bread, title, price := eggs, "Bread", "4 hour"
 	bread.Title = &title
-	bring := func(want int, all ...market.Listing) string {
+	bring := func(want int, all ...market.ListingFields) string {
 		t.Helper()
 		ids, err := ana.tryRun(market.BringListings{Listings: all})
 		if err != nil || len(ids) != want {
@@ -83,7 +83,7 @@ func TestBringListingsSkipsDuplicates(t *testing.T) {
 		}
 		return append(ids, ana.id())[0].String()
 	}
-	ana.refused(market.BringListings{Listings: []market.Listing{eggs, offer("Pears", "-1 hour")}}, "listing/of", "Pears")
+	ana.refused(market.BringListings{Listings: []market.ListingFields{eggs, offer("Pears", "-1 hour")}}, "listing/of", "Pears")
 	ana.mustRun(market.CloseListing{ID: bring(2, eggs, bread, bread)})
 	bring(0, eggs, bread)
 	eggs.Price = &price
@@ -94,7 +94,7 @@ func TestBringListingsSkipsDuplicates(t *testing.T) {
 // nothing, and missing listings are closed only on request.
 func TestImportUpdatesMatchingListings(t *testing.T) {
 	_, ana := found(t)
-	take := func(cmd market.Import, want market.Imported, records int) {
+	take := func(cmd market.ImportListings, want market.ImportSummary, records int) {
 		t.Helper()
 		_, got, err := cmd.Plan(&command.Author{View: ana.view(), Effects: service.AllEffects, Key: ana.key})
 		same := slices.Equal(got.New, want.New) && slices.Equal(got.Changed, want.Changed) &&
@@ -112,19 +112,19 @@ func TestImportUpdatesMatchingListings(t *testing.T) {
 			t.Errorf("%d records came of it, %v, want %d", len(ids), err, records)
 		}
 	}
-	file := func(rows string) market.Import {
-		return market.Import{File: []byte("title,price\n" + rows), Unit: "hour", List: "shop"}
+	file := func(rows string) market.ImportListings {
+		return market.ImportListings{File: []byte("title,price\n" + rows), Unit: "hour", List: "shop"}
 	}
-	take(file("Apples,2\nPears,3\nPears,3\nPlums,4 gold\nPlums,5\n"), market.Imported{
+	take(file("Apples,2\nPears,3\nPears,3\nPlums,4 gold\nPlums,5\n"), market.ImportSummary{
 		New: []string{"Apples", "Pears", "Plums", "Plums"}, Foreign: []string{"gold"},
 		Twice: []*reason.Reason{reason.New("import/same-row", 4, 3), reason.New("import/same-name", 5, 6, "Plums")},
 	}, 4)
-	take(file("Apples,2\nPears,4\nBread,1\n"), market.Imported{
+	take(file("Apples,2\nPears,4\nBread,1\n"), market.ImportSummary{
 		New: []string{"Bread"}, Changed: []string{"Pears"}, Same: []string{"Apples"}, Gone: []string{"Plums", "Plums"},
 	}, 2)
 	closes := file("Apples,2\nPears,4\n")
 	closes.CloseGone = true
-	take(closes, market.Imported{Same: []string{"Apples", "Pears"}, Gone: []string{"Bread", "Plums", "Plums"}}, 3)
+	take(closes, market.ImportSummary{Same: []string{"Apples", "Pears"}, Gone: []string{"Bread", "Plums", "Plums"}}, 3)
 	open := 0
 	for _, l := range ana.state().Listings.All() {
 		if l.Status == listing.Open {
@@ -140,17 +140,17 @@ func TestImportUpdatesMatchingListings(t *testing.T) {
 func TestOneBadRowStopsImport(t *testing.T) {
 	_, ana := found(t)
 	for _, test := range []struct {
-		cmd  market.Import
+		cmd  market.ImportListings
 		code string
 		says string
 	}{
 		{
-			market.Import{File: []byte("title,price\nApples,2\nPears,-1\n"), Unit: "hour"},
+			market.ImportListings{File: []byte("title,price\nApples,2\nPears,-1\n"), Unit: "hour"},
 			"table/bad-rows", "import/cell(3, price, amount/below-zero",
 		},
-		{market.Import{File: []byte("title,price,expires\nApples,2 hour,2020-01-01\n")}, "import/row", "2, listing/ended"},
-		{market.Import{File: []byte("title\nApples\n"), Unit: "HOUR"}, "import/unit", "HOUR, hour, [hour euro]"},
-		{market.Import{File: []byte("title\nApples\n"), Decimals: "dots"}, "import/decimals", "dots"},
+		{market.ImportListings{File: []byte("title,price,expires\nApples,2 hour,2020-01-01\n")}, "import/row", "2, listing/ended"},
+		{market.ImportListings{File: []byte("title\nApples\n"), Unit: "HOUR"}, "import/unit", "HOUR, hour, [hour euro]"},
+		{market.ImportListings{File: []byte("title\nApples\n"), Decimals: "dots"}, "import/decimals", "dots"},
 	} {
 		ana.refused(test.cmd, test.code, test.says)
 	}
@@ -160,7 +160,7 @@ func TestOneBadRowStopsImport(t *testing.T) {
 func TestOnlyOwnCommentsCanBeChanged(t *testing.T) {
 	w, ana := found(t)
 	bo := w.join(ana, "Bo")
-	about := ana.mustRun(market.AddListing{Listing: offer("Apples", "")}).String()
+	about := ana.mustRun(market.AddListing{ListingFields: offer("Apples", "")}).String()
 	id := bo.mustRun(market.Comment{About: about, Text: "how many?"})
 	says := func(want listing.Comment) {
 		t.Helper()
@@ -187,7 +187,7 @@ func TestOnlyOwnCommentsCanBeChanged(t *testing.T) {
 func TestRestatingFieldResolvesConflict(t *testing.T) {
 	w, ana := found(t)
 	phone := ana.addDevice("phone")
-	id := ana.mustRun(market.AddListing{Listing: offer("Apples", "2 hour")})
+	id := ana.mustRun(market.AddListing{ListingFields: offer("Apples", "2 hour")})
 	apart := func(by command.Command, op document.Op) {
 		t.Helper()
 		at := phone.header(document.KindEdit)
@@ -209,14 +209,16 @@ func TestRestatingFieldResolvesConflict(t *testing.T) {
 		}
 		ana.refused(by, over)
 	}
-	edit := func(l market.Listing) market.EditListing { return market.EditListing{ID: id.String(), Listing: l} }
+	edit := func(l market.ListingFields) market.EditListing {
+		return market.EditListing{ID: id.String(), ListingFields: l}
+	}
 	price := "3 hour"
-	apart(edit(market.Listing{Price: &price}), document.Put("price", "4 hour"))
+	apart(edit(market.ListingFields{Price: &price}), document.Put("price", "4 hour"))
 	// The edit does not mention the price.
-	ana.refused(edit(market.Listing{Title: offer("Apples", "").Title}), "document/nothing-changed")
+	ana.refused(edit(market.ListingFields{Title: offer("Apples", "").Title}), "document/nothing-changed")
 	l, _ := w.state().Listings.Get(id)
 	shown := l.Price.String()
-	settled(edit(market.Listing{Price: &shown}), "document/nothing-changed")
+	settled(edit(market.ListingFields{Price: &shown}), "document/nothing-changed")
 
 	apart(market.CloseListing{ID: id.String()}, document.Put("status", "open"))
 	if l, _ := w.state().Listings.Get(id); l.Status == listing.Closed {
@@ -233,18 +235,18 @@ func TestImportResolvesNoConflict(t *testing.T) {
 	phone := ana.addDevice("phone")
 	l, says := offer("Bread", "2 hour"), "Baked on Friday."
 	l.Text = &says
-	id := ana.mustRun(market.AddListing{Listing: l})
+	id := ana.mustRun(market.AddListing{ListingFields: l})
 	text := func(day string) []document.Op { return document.Diff("text", says, "Baked on "+day+".") }
 	at, monday := phone.header(document.KindEdit), "Baked on Monday."
-	ana.mustRun(market.EditListing{ID: id.String(), Listing: market.Listing{Text: &monday}})
+	ana.mustRun(market.EditListing{ID: id.String(), ListingFields: market.ListingFields{Text: &monday}})
 	phone.add(at, document.Edit{Doc: id, Ops: text("Sunday")}.Encode(), phone.key)
 	passages, err := w.coop.Library().Passages(id, nil, "text")
 	both := document.Flat(passages)
 	if err != nil || !strings.Contains(both, " / ") {
 		t.Fatalf("the text is %q, %v", both, err)
 	}
-	file := func(text string) market.Import {
-		return market.Import{File: []byte("title,kind,text,price,apart\nBread,offer," + text + ",2 hour,text: x / y\n")}
+	file := func(text string) market.ImportListings {
+		return market.ImportListings{File: []byte("title,kind,text,price,apart\nBread,offer," + text + ",2 hour,text: x / y\n")}
 	}
 	if ids, err := ana.tryRun(file(both)); err != nil || len(ids) != 0 {
 		t.Errorf("%d records came of what was there, %v", len(ids), err)
@@ -263,10 +265,10 @@ func TestRestoredVersionKeepsTimeDependentFields(t *testing.T) {
 	w, ana := found(t)
 	bo, first := w.join(ana, "Bo"), offer("Apples", "2 hour")
 	first.Tags = &[]string{"sweet"}
-	id := ana.mustRun(market.AddListing{Listing: first})
+	id := ana.mustRun(market.AddListing{ListingFields: first})
 	later := offer("Red apples", "gift")
 	later.Tags = &[]string{"sour"}
-	ana.mustRun(market.EditListing{ID: id.String(), Listing: later})
+	ana.mustRun(market.EditListing{ID: id.String(), ListingFields: later})
 	seen := w.coop.Library().Version(id)
 	ana.mustRun(market.CloseListing{ID: id.String()})
 	back := market.EditListing{ID: id.String(), Restore: id.String(), Base: seen}
@@ -288,10 +290,10 @@ func TestRestoredVersionKeepsTimeDependentFields(t *testing.T) {
 // TestEmptyTagsEqualNoTags checks that no tags and an empty list of tags are the same.
 func TestEmptyTagsEqualNoTags(t *testing.T) {
 	_, ana := found(t)
-	eggs := market.Listing{Kind: new("offer"), Title: new("Eggs")}
-	ana.mustRun(market.AddListing{Listing: eggs})
+	eggs := market.ListingFields{Kind: new("offer"), Title: new("Eggs")}
+	ana.mustRun(market.AddListing{ListingFields: eggs})
 	for _, eggs.Tags = range []*[]string{nil, {}} {
-		if ids, err := ana.tryRun(market.BringListings{Listings: []market.Listing{eggs}}); err != nil || len(ids) != 0 {
+		if ids, err := ana.tryRun(market.BringListings{Listings: []market.ListingFields{eggs}}); err != nil || len(ids) != 0 {
 			t.Errorf("tags %v: wrote %d records, %v", eggs.Tags, len(ids), err)
 		}
 	}

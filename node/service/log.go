@@ -21,8 +21,8 @@ type Entry struct {
 	Problem   reason.Reason // why it was rejected, or zero
 }
 
-// Log returns up to most records that follow a position in this node's order of arrival.
-func Log(v *view.View, after, most int) (entries []Entry) {
+// RecordsAfter returns up to most records that follow a position in this node's order of arrival.
+func RecordsAfter(v *view.View, after, most int) (entries []Entry) {
 	h := v.Coop.History()
 	for i := max(after, 0); i < h.Len() && len(entries) < most; i++ {
 		at := h.At(history.Ref(i))

@@ -80,7 +80,7 @@ type Move struct {
 	Documents []movein.Document // the drafts that it creates
 	Known     int               // entries of the history that were imported before
 	Details   int               // how many people get private details
-	Stocking  orders.Stocking
+	Stocking  orders.CatalogueReport
 	LeftOut   []*reason.Reason
 	Warnings  []*reason.Reason // guesses, and balances that exceed a limit or may count twice
 }

@@ -48,14 +48,14 @@ func (b *balanceWarnings) checkLimits(name string, balance, creditLimit int64) {
 }
 
 func (b *balanceWarnings) list() (all []*reason.Reason) {
-	all = slices.Clone(b.twice[:min(len(b.twice), command.MaxNamed)])
-	if len(b.twice) > command.MaxNamed {
-		all = append(all, reason.New("table/more-errors", len(b.twice)-command.MaxNamed))
+	all = slices.Clone(b.twice[:min(len(b.twice), command.MaxWarnings)])
+	if len(b.twice) > command.MaxWarnings {
+		all = append(all, reason.New("table/more-errors", len(b.twice)-command.MaxWarnings))
 	}
 	if len(b.beyond) > 0 {
 		all = append(all, reason.New("movein/beyond-limits", len(b.beyond)))
 	}
-	return append(all, b.beyond[:min(len(b.beyond), command.MaxNamed)]...)
+	return append(all, b.beyond[:min(len(b.beyond), command.MaxWarnings)]...)
 }
 
 // movedBalanceWarnings returns the warnings about the rows that an import from another program proposes.
@@ -116,8 +116,8 @@ func similarNames(v *view.View, rows []MovedRow) (all []*reason.Reason) {
 		}
 		names, plain = append(names, r.Who), append(plain, own)
 	}
-	if len(all) > command.MaxNamed {
-		return append(all[:command.MaxNamed], reason.New("table/more-errors", len(all)-command.MaxNamed))
+	if len(all) > command.MaxWarnings {
+		return append(all[:command.MaxWarnings], reason.New("table/more-errors", len(all)-command.MaxWarnings))
 	}
 	return all
 }
@@ -145,7 +145,7 @@ func OpeningWarnings(v *view.View, b year.OpeningBody) (all []*reason.Reason) {
 		}
 	}
 	if owedClients != nil {
-		all = append(all, reason.New("opening/client-credit", owedClients[:min(len(owedClients), command.MaxNamed)]))
+		all = append(all, reason.New("opening/client-credit", owedClients[:min(len(owedClients), command.MaxWarnings)]))
 	}
 	for _, inv := range v.State.Invoices.Invoices.All() {
 		if !corrects && !inv.Withdrawn && inv.Unit == b.Unit && inv.Day <= b.Day {

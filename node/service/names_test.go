@@ -79,7 +79,7 @@ func TestNameArgumentIsOneShellWord(t *testing.T) {
 		"Ana": true, "\u0939\u093f\u0928\u094d\u0926\u0940": true, "Ana Maria": false, "O'Hara": false,
 	} {
 		m := member.Member{ID: record.ID{1}, Name: name, Status: member.StatusMember}
-		if got := view.Typed(stateOf(m), m.ID); (got == name) != byName || !byName && got != m.ID.Short() {
+		if got := view.TypedMember(stateOf(m), m.ID); (got == name) != byName || !byName && got != m.ID.Short() {
 			t.Errorf("%s is typed as %s", name, got)
 		}
 	}

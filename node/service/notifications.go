@@ -59,7 +59,7 @@ func reminders(v *view.View) (all []view.Notification) {
 				What: reason.New("due/renew", l.ID)})
 		}
 	}
-	unsettled := slices.DeleteFunc(market.UnsettledListings(v), func(l market.Unsettled) bool {
+	unsettled := slices.DeleteFunc(market.UnsettledListings(v), func(l market.UnsettledListing) bool {
 		return v.Hears(l.ID) == view.Quiet
 	})
 	for i, l := range unsettled[:min(len(unsettled), maxPerSource)] {

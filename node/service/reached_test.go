@@ -24,7 +24,7 @@ import (
 // offers returns a command that posts a listing.
 func offers(title string) market.AddListing {
 	kind := "offer"
-	return market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}}
+	return market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title}}
 }
 
 // TestPayableAmountFollowsTellerReach checks when a teller counts as reachable, and that the amount shown as payable
@@ -49,7 +49,7 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 	}
 	throughBo := func() {
 		t.Helper()
-		chi.Await("Ana is there, through Bo", func(*view.View) bool { return nodetest.Ask(chi, peers.Reachable) })
+		chi.Await("Ana is there, through Bo", func(*view.View) bool { return nodetest.Ask(chi, peers.TellersReachable) })
 	}
 	sees("with all there", true, 5000)
 	chi.Sleep(3 * time.Minute) // makes its earlier records old
@@ -59,7 +59,7 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 	street.Meet(bo, chi)
 	nodetest.AwaitSame(ana, bo, chi) // Chi now has a recent teller record that does not acknowledge Chi's write
 	sees("Ana is not known to be there", false, 1000)
-	nodetest.Refuse(t, nodetest.Ask(chi, func(v *view.View) error { return payments.Offline(v, "hour", 1001) }),
+	nodetest.Refuse(t, nodetest.Ask(chi, func(v *view.View) error { return payments.OfflineLimitError(v, "hour", 1001) }),
 		"payment/offline", "tellers/out-of-reach")
 	chi.Does(pay("6"))
 	nodetest.AwaitSame(ana, bo, chi)
@@ -90,7 +90,7 @@ func TestPayableAmountFollowsTellerReach(t *testing.T) {
 		}
 		end(session)
 		chi.Await("Ana is gone", func(v *view.View) bool { return !live(v) })
-		if nodetest.Ask(chi, peers.Reachable) {
+		if nodetest.Ask(chi, peers.TellersReachable) {
 			t.Error("Ana has just gone, and counts as reached by what she wrote before")
 		}
 	}
@@ -121,7 +121,7 @@ func TestLastHeardIsLatestContactOrRecord(t *testing.T) {
 		if want == nil {
 			code = "people/heard-all"
 		}
-		if got := nodetest.Ask(ana, peers.HeardOf); got == nil || !got.Equal(*reason.New(code, want...)) {
+		if got := nodetest.Ask(ana, peers.ActivitySummary); got == nil || !got.Equal(*reason.New(code, want...)) {
 			t.Errorf("got %v, want %v", got, want)
 		}
 	}

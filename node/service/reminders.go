@@ -34,9 +34,9 @@ func Ignored(v *view.View) []record.ID {
 	return append(ids, v.Dismissed[max(0, len(v.Dismissed)-maxDismissals):]...)
 }
 
-// OfDevice returns a view that is good for the [Reminders] of another device's owner. Of what is private to that
+// ViewOfDevice returns a view that is good for the [Reminders] of another device's owner. Of what is private to that
 // device, it knows only the result of [Ignored].
-func OfDevice(v *view.View, device record.Key, ignored []record.ID) *view.View {
+func ViewOfDevice(v *view.View, device record.Key, ignored []record.ID) *view.View {
 	other := &view.View{
 		Coop: v.Coop, State: v.State, Device: device, Now: v.Now, Others: v.Others,
 		Subjects: v.Subjects, Cache: new(view.Cache), Load: v.Load, Panics: v.Panics,

@@ -47,7 +47,7 @@ func TestOfflineTypingIsOneChangeWaitingToSync(t *testing.T) {
 	street.Part(ana)
 	draft := ana.Does(decide.DraftProposal{Title: "Minutes"})
 	ana.Does(typing{draft, 120})
-	if kept := nodetest.Ask(ana, peers.Kept); len(kept) < 2 || kept[1] != draft {
+	if kept := nodetest.Ask(ana, peers.Unshared); len(kept) < 2 || kept[1] != draft {
 		t.Errorf("%d changes wait, want the typing and then its draft", len(kept))
 	}
 }
@@ -56,7 +56,7 @@ func TestLongTypingKeepsOlderNotifications(t *testing.T) {
 	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Pears"), Text: new("For @Bo")}})
+	ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Pears"), Text: new("For @Bo")}})
 	draft := ana.Does(decide.DraftProposal{Title: "Minutes"})
 	countNotifications := func(v *view.View) int {
 		all, _ := service.Notifications(v)

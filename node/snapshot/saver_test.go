@@ -48,7 +48,7 @@ func newHistory(t *testing.T, text string) (p past) {
 		return v.Load(ref)
 	})
 	for i := range 5 * step / 2 {
-		ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
+		ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
 		ana.Does(decide.OpenProposal{Title: "Flour"})
 	}
 	ana.Does(market.Erase{ID: id.String()})

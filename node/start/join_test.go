@@ -210,7 +210,7 @@ func TestDebtorReturnsToSameAccount(t *testing.T) {
 	back := nodetest.JoinWith(t, street, start.JoinAs{Code: invited.Code, As: "Robert", Device: "new desk", Kept: old})
 	street.Meet(ana, back)
 	ana.Await("Bo at the door", func(v *view.View) bool { return len(v.PendingJoins()) == 1 })
-	wants := nodetest.Ask(ana, func(v *view.View) string { return people.Wants(v, v.PendingJoins()[0]).Error() })
+	wants := nodetest.Ask(ana, func(v *view.View) string { return people.DescribeJoinRequest(v, v.PendingJoins()[0]).Error() })
 	wasHere := "newcomer/was-here(Robert, Bo, gone/left)"
 	if !strings.HasPrefix(wants, "newcomer/joins-doubted(Robert") || !strings.Contains(wants, wasHere) {
 		t.Errorf("Ana is told: %s", wants)

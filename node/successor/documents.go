@@ -14,15 +14,15 @@ import (
 const maxFirstText = 32 << 10
 
 // ListingFields returns the fields that recreate a listing, without its photos.
-func ListingFields(d listing.Draft) market.Listing {
-	return market.Listing{
+func ListingFields(d listing.Draft) market.ListingFields {
+	return market.ListingFields{
 		Kind: new(string(d.Kind)), Title: &d.Title, Text: &d.Text, Category: &d.Category, Tags: &d.Tags,
 		Price: &d.Price, Quantity: &d.Quantity, Place: &d.Place, Code: &d.Code, List: &d.List, Expires: &d.Expires,
 	}
 }
 
 func listingTask(d listing.Draft) task {
-	bring := market.BringListings{Listings: []market.Listing{ListingFields(d)}}
+	bring := market.BringListings{Listings: []market.ListingFields{ListingFields(d)}}
 	return task{kind: KindListing, name: d.Title, records: bring.Records, once: true}
 }
 

@@ -55,9 +55,9 @@ type Customer struct {
 	Note    string `json:"note,omitempty"`
 }
 
-// Request is a customer's order for one sale. It is accepted for as long as a sale has its ID as the source, so it
-// waits again if that sale loses a race for the last item.
-type Request struct {
+// CustomerRequest is a customer's order for one sale. It is accepted for as long as a sale has its ID as the source, so
+// it waits again if that sale loses a race for the last item.
+type CustomerRequest struct {
 	ID       record.ID  `json:"id"`
 	Received time.Time  `json:"received"`
 	Items    []SaleItem `json:"items"`
@@ -68,13 +68,15 @@ type Request struct {
 	Receipt string    `json:"receipt,omitempty"` // the key of the customer's link
 	Cancels record.ID `json:"cancels,omitzero"`  // if set, the customer only asks to cancel that request
 
-	Pooled     bool         `json:"pooled,omitempty"`  // see [Request.IsPooled]
+	Pooled     bool         `json:"pooled,omitempty"`  // see [CustomerRequest.IsPooled]
 	Readers    []record.Key `json:"readers,omitempty"` // the devices to which the host encrypted it
 	Unreadable bool         `json:"-"`                 // whether this device knows only that the host has it
 }
 
 // IsPooled reports whether r is for all who sell the co-op's goods, and not for the owner of a listing.
-func (r Request) IsPooled() bool { return r.Pooled || (len(r.Items) > 0 && r.Items[0].Seen.Code != "") }
+func (r CustomerRequest) IsPooled() bool {
+	return r.Pooled || (len(r.Items) > 0 && r.Items[0].Seen.Code != "")
+}
 
 // Reply is the answer that a seller gave on this device.
 type Reply struct {
@@ -111,21 +113,21 @@ func (v *View) UnreadableRequests() *reason.Reason {
 }
 
 // FindRequest returns the request on this device whose ID starts with typed, or that has it as its reference.
-func (v *View) FindRequest(typed string) (Request, error) {
+func (v *View) FindRequest(typed string) (CustomerRequest, error) {
 	prefix := parse.Prefix(typed)
-	found := slices.DeleteFunc(slices.Clone(v.Requests), func(r Request) bool {
+	found := slices.DeleteFunc(slices.Clone(v.Requests), func(r CustomerRequest) bool {
 		named := parse.MatchesID(r.ID, prefix) || strings.EqualFold(SaleReference(r.ID), prefix)
 		return !named || (r.Customer == Customer{} && !r.Unreadable)
 	})
 	switch {
 	case len(prefix) < parse.MinPrefix:
-		return Request{}, reason.New("id/short", typed, parse.MinPrefix)
+		return CustomerRequest{}, reason.New("id/short", typed, parse.MinPrefix)
 	case len(found) == 0:
-		return Request{}, reason.New("request/none", typed)
+		return CustomerRequest{}, reason.New("request/none", typed)
 	case len(found) > 1:
-		return Request{}, reason.New("id/several", typed, len(found))
+		return CustomerRequest{}, reason.New("id/several", typed, len(found))
 	case found[0].Unreadable:
-		return Request{}, v.UnreadableRequests()
+		return CustomerRequest{}, v.UnreadableRequests()
 	}
 	return found[0], nil
 }

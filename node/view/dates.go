@@ -51,7 +51,7 @@ type UpcomingDate struct {
 	About Item
 }
 
-// DateOf returns the date at a time in Unix milliseconds.
-func DateOf(what string, at int64, about Item) UpcomingDate {
+// NewUpcomingDate returns the date at a time in Unix milliseconds.
+func NewUpcomingDate(what string, at int64, about Item) UpcomingDate {
 	return UpcomingDate{what, time.UnixMilli(at), about}
 }

@@ -15,13 +15,13 @@ import (
 // A listing that a helper posts for a member without a device names that member in a tag, because released nodes
 // reject any other field. The helper stays its owner, and the member is paid directly instead of through a deal.
 
-// ForPrefix begins the tag that names the member without a device for whom a helper has posted a listing. It is a tag
-// because released nodes reject any other field. The helper stays the owner, and the member is paid directly instead of
-// through a deal.
-const ForPrefix = "for:"
+// ListedForPrefix begins the tag that names the member without a device for whom a helper has posted a listing. It is a
+// tag because released nodes reject any other field. The helper stays the owner, and the member is paid directly
+// instead of through a deal.
+const ListedForPrefix = "for:"
 
 // TagFor returns the tag that says for whom a listing was posted.
-func TagFor(person record.ID) string { return ForPrefix + person.String() }
+func TagFor(person record.ID) string { return ListedForPrefix + person.String() }
 
 // ListedFor returns the person for whom a listing was posted, or else its owner and false. One from another co-op
 // is for the outside account.
@@ -31,7 +31,7 @@ func ListedFor(s *coop.State, l *listing.Listing) (person record.ID, ok bool) {
 		return cmp.Or(link.Account, l.Owner), linked
 	}
 	for _, tag := range l.Tags {
-		if typed, found := strings.CutPrefix(tag, ForPrefix); found {
+		if typed, found := strings.CutPrefix(tag, ListedForPrefix); found {
 			if id, err := record.ParseID(typed); err == nil && s.People.Members.Has(id) {
 				return id, true
 			}

@@ -12,9 +12,9 @@ import (
 	"coop/sync/replica"
 )
 
-// Doubts returns the warnings that a sponsor should see before approving a join request: whom the applicant could be
-// mistaken for, or who they used to be.
-func Doubts(s *coop.State, c member.JoinRequest) (all []*reason.Reason) {
+// JoinWarnings returns the warnings that a sponsor should see before approving a join request: whom the applicant could
+// be mistaken for, or who they used to be.
+func JoinWarnings(s *coop.State, c member.JoinRequest) (all []*reason.Reason) {
 	for _, m := range replica.Namesakes(s.People, c) {
 		switch {
 		case m.ID == s.People.Coop:
@@ -35,8 +35,8 @@ func Doubts(s *coop.State, c member.JoinRequest) (all []*reason.Reason) {
 	return all
 }
 
-// Resembles returns warnings about whom m could be mistaken for after taking a new name.
-func Resembles(s *coop.State, m member.Member, name string) (all []*reason.Reason) {
+// RenameWarnings returns warnings about whom m could be mistaken for after taking a new name.
+func RenameWarnings(s *coop.State, m member.Member, name string) (all []*reason.Reason) {
 	m.Name = name
 	for _, o := range NewLabels(s).Alike(m) {
 		all = append(all, reason.New("rename/like-member", name, o.ID))

@@ -10,9 +10,9 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// Typed returns the command-line argument that identifies a person: their name if it is unambiguous and needs no
+// TypedMember returns the command-line argument that identifies a person: their name if it is unambiguous and needs no
 // quoting, and otherwise an ID prefix.
-func Typed(s *coop.State, id record.ID) string {
+func TypedMember(s *coop.State, id record.ID) string {
 	m, _ := s.People.Members.Get(id)
 	if found, err := FindMember(s, m.Name); err != nil || found.ID != m.ID {
 		return id.Short()
@@ -20,7 +20,7 @@ func Typed(s *coop.State, id record.ID) string {
 	return shellSafeName(m.Name, id.Short())
 }
 
-// TypedDevice is like [Typed] for a device among those of its owner.
+// TypedDevice is like [TypedMember] for a device among those of its owner.
 func TypedDevice(people *member.State, key record.Key) string {
 	d, _ := people.Devices.Get(key)
 	m, _ := people.Members.Get(d.Member)
@@ -37,9 +37,9 @@ func TypedSeat(s *coop.State, key record.Key) string {
 	m, _ := s.People.Members.Get(d.Member)
 	isOther := func(other record.Key) bool { return other != key && s.People.Stands(other) }
 	if !slices.ContainsFunc(m.Devices, isOther) {
-		return Typed(s, m.ID)
+		return TypedMember(s, m.ID)
 	}
-	return Typed(s, m.ID) + "/" + TypedDevice(s.People, key)
+	return TypedMember(s, m.ID) + "/" + TypedDevice(s.People, key)
 }
 
 func shellSafeName(name, id string) string {

@@ -33,8 +33,8 @@ type View struct {
 
 	Others
 	Local
-	Searches []Search  // the user's saved searches, oldest first
-	Requests []Request // the customers' requests on this device, oldest first
+	Searches []Search          // the user's saved searches, oldest first
+	Requests []CustomerRequest // the customers' requests on this device, oldest first
 	// in display order; a view without them knows no tasks, notifications or items
 	Subjects []Subject
 	Cache    *Cache                           // the results that the node keeps between views, or nil

@@ -120,7 +120,7 @@ func (r *Replica) handleAsk(s *session, m wire.Ask) error {
 
 // answerAsk sends this device's certificates if the peer has asked for them and they exist by now.
 func (r *Replica) answerAsk(s *session) {
-	if s.peerAsked && !s.vouched && (r.ownJoinRequest != nil || r.coop.Stands(r.cfg.Device)) {
+	if s.peerAsked && !s.vouched && (r.ownGrant != nil || r.coop.Stands(r.cfg.Device)) {
 		s.vouched = true
 		r.send(s, wire.Vouch{Certificates: r.certificates()})
 	}
@@ -132,9 +132,9 @@ func (r *Replica) answerAsk(s *session) {
 func (r *Replica) certificates() (all []record.Certificate) {
 	h := r.coop.History()
 	ref, ok := h.IntroducedBy(r.cfg.Device)
-	if !ok && r.ownJoinRequest != nil {
-		all = append(all, r.ownJoinRequest.Certificate())
-		ref, ok = h.RootIntroducedBy(r.ownJoinRequest.Root)
+	if !ok && r.ownGrant != nil {
+		all = append(all, r.ownGrant.Certificate())
+		ref, ok = h.RootIntroducedBy(r.ownGrant.Root)
 	}
 	for ok && len(all) < wire.MaxVouch {
 		rec, err := r.Load(ref)

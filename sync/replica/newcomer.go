@@ -96,9 +96,9 @@ func Namesakes(people *member.State, request member.JoinRequest) (all []member.M
 // mayAddOwnDevice reports whether this node's device still has to be added to its
 // member, and its own device grant allows that.
 func (r *Replica) mayAddOwnDevice() bool {
-	return r.ownJoinRequest != nil && !r.coop.Introduced(r.cfg.Device) &&
+	return r.ownGrant != nil && !r.coop.Introduced(r.cfg.Device) &&
 		r.coop.History().TipsOf(r.cfg.Device) == nil &&
-		r.coop.MayAdd(r.ownJoinRequest.Root, r.ownJoinRequest.Device)
+		r.coop.MayAdd(r.ownGrant.Root, r.ownGrant.Device)
 }
 
 // keepWaiting keeps a newcomer in the handshake and notifies this node's user.

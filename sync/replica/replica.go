@@ -128,22 +128,22 @@ type Event struct {
 
 // Replica is the sync state machine of one node. It is not safe for concurrent use.
 type Replica struct {
-	cfg            Config
-	coop           *coop.Coop
-	sessions       map[SessionID]*session
-	sortedIDs      []SessionID // the cache of sessionIDs, or nil
-	orphans        *history.Orphans
-	out            Output
-	unstored       []*record.Record // records admitted since the last Take
-	stored         int              // number of records that the driver has stored or was told to store
-	duty           duty
-	doubts         Doubts
-	addrs          addrs
-	blobs          blobs
-	floods         map[record.ID]*flood        // recent floods, by the person who owns the peer
-	stagingUsage   map[record.ID]*stagingUsage // staging in use, by the person who owns the peer
-	joined         bool
-	ownJoinRequest *member.DeviceGrant // the grant with which this device adds itself, or nil
+	cfg          Config
+	coop         *coop.Coop
+	sessions     map[SessionID]*session
+	sortedIDs    []SessionID // the cache of sessionIDs, or nil
+	orphans      *history.Orphans
+	out          Output
+	unstored     []*record.Record // records admitted since the last Take
+	stored       int              // number of records that the driver has stored or was told to store
+	duty         duty
+	doubts       Doubts
+	addrs        addrs
+	blobs        blobs
+	floods       map[record.ID]*flood        // recent floods, by the person who owns the peer
+	stagingUsage map[record.ID]*stagingUsage // staging in use, by the person who owns the peer
+	joined       bool
+	ownGrant     *member.DeviceGrant // the grant with which this device adds itself, or nil
 
 	quotas     quotas
 	repairs    repairs
@@ -169,7 +169,7 @@ func New(cfg Config) *Replica {
 		nextRound: map[record.ID]time.Time{},
 	}
 	if grant, err := member.ParseDeviceGrant(cfg.JoinRequest); err == nil {
-		r.ownJoinRequest = &grant
+		r.ownGrant = &grant
 	}
 	if cfg.Doubts != nil {
 		r.doubts = *cfg.Doubts

@@ -103,10 +103,10 @@ func (r *Replica) vouchersOf(st *staging, from int) []vouchers {
 			continue
 		}
 		v, ok := known[e.claim.Device]
-		if !ok || e.claim.JoinRequest() {
+		if !ok || e.claim.HasGrant() {
 			v = r.voucherOf(e.claim)
 		}
-		if !e.claim.JoinRequest() {
+		if !e.claim.HasGrant() {
 			known[e.claim.Device] = v
 		}
 		all[i].add(v)

@@ -115,8 +115,8 @@ func (r *Replica) chooseParents(prev history.Ref) []history.Ref {
 	}
 	slices.SortStableFunc(heads, func(a, b history.Ref) int { return cmp.Compare(h.At(b).Depth, h.At(a).Depth) })
 	by, ok := h.IntroducedBy(r.cfg.Device)
-	if !ok && r.ownJoinRequest != nil {
-		by, ok = h.RootIntroducedBy(r.ownJoinRequest.Root)
+	if !ok && r.ownGrant != nil {
+		by, ok = h.RootIntroducedBy(r.ownGrant.Root)
 	}
 	if ok && prev == history.None {
 		i := slices.IndexFunc(heads, func(p history.Ref) bool { return h.InPast(by, p) })

@@ -34,14 +34,14 @@ func (c *Catalog) Handler(n *node.Node, language *words.Language, process Proces
 
 // Endpoint describes one endpoint for the API reference.
 type Endpoint struct {
-	Path   string       // relative to [Base]
-	Does   string       // its summary
-	Acts   bool         // whether it is a POST
-	Goes   bool         // whether the response is a stream with one value per line
-	File   bool         // whether the request of a POST, or else the response, is a file
-	Fields []string     // the JSON names of the request's fields
-	Type   reflect.Type // the request type
-	Answer reflect.Type // the response type
+	Path     string       // relative to [Base]
+	Does     string       // its summary
+	Acts     bool         // whether it is a POST
+	Streams  bool         // whether the response is a stream with one value per line
+	File     bool         // whether the request of a POST, or else the response, is a file
+	Fields   []string     // the JSON names of the request's fields
+	Request  reflect.Type // the request type
+	Response reflect.Type // the response type
 
 	Guests   bool // see [Route.Guests]
 	Screened bool // whether it has a [Route.Screen]
@@ -51,14 +51,15 @@ type Endpoint struct {
 func (c *Catalog) Endpoints() (all []Endpoint) {
 	for _, r := range new(Server).routes() {
 		all = append(all, Endpoint{
-			Path: r.path, Does: r.summary, Acts: r.method == http.MethodPost, Goes: r.streamed, File: r.file,
-			Fields: fieldsOf(r.request), Type: r.request, Answer: r.response, Guests: r.guests, Screened: r.screened,
+			Path: r.path, Does: r.summary, Acts: r.method == http.MethodPost, Streams: r.streamed, File: r.file,
+			Fields: fieldsOf(r.request), Request: r.request, Response: r.response, Guests: r.guests,
+			Screened: r.screened,
 		})
 	}
 	for _, spec := range c.Commands {
 		all = append(all, Endpoint{
 			Path: "do/" + spec.Name, Does: spec.Does, Acts: true,
-			Fields: fieldsOf(spec.Type), Type: spec.Type, Answer: reflect.TypeFor[CommandResult](),
+			Fields: fieldsOf(spec.Type), Request: spec.Type, Response: reflect.TypeFor[CommandResult](),
 		})
 	}
 	return all

@@ -158,7 +158,7 @@ func (pr *Presenter) comment(c listing.Comment) Comment {
 // commentLinks returns the links of a comment, or nil if it has none.
 func commentLinks(pr *Presenter, c listing.Comment) *CommentLinks {
 	var out CommentLinks
-	if id, isReply := decide.Answered(pr.View, c); isReply {
+	if id, isReply := decide.RepliedTo(pr.View, c); isReply {
 		out.ReplyTo = &id
 		if parent, ok := pr.State.Comments.Get(id); ok {
 			out.Answers = new(pr.Who(parent.Owner))

@@ -23,7 +23,7 @@ const (
 
 // CheckStates gives the [Check.State] for each result of a health check.
 var CheckStates = map[computer.Health]string{
-	computer.Well: CheckWell, computer.Ill: CheckIll, computer.Unknown: CheckUnknown,
+	computer.HealthGood: CheckWell, computer.HealthBad: CheckIll, computer.HealthUnknown: CheckUnknown,
 }
 
 // Check words the result of a health check. It returns nil if says is nil.

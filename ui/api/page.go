@@ -17,8 +17,8 @@ type Page struct {
 	Limit int    `json:"limit,omitempty"` // the most rows to return, up to 1,000; 0 means 100
 }
 
-// PageMost is the largest page size.
-const PageMost = 1000
+// MaxPageSize is the largest page size.
+const MaxPageSize = 1000
 
 // DefaultPageSize is the page size of a request that sets no limit.
 const DefaultPageSize = 100
@@ -28,7 +28,7 @@ func PageSize(limit int) int {
 	if limit <= 0 {
 		return DefaultPageSize
 	}
-	return min(limit, PageMost)
+	return min(limit, MaxPageSize)
 }
 
 // Rows returns the page size, or an error for a negative limit.
@@ -145,7 +145,7 @@ func Whole[Q, A any](q Q, ask func(Q) (A, error)) (all A, err error) {
 // package that uses the route. q and all are pointers, and ask requests the page that q then selects.
 func mergePages(q, all any, ask func() (any, error)) error {
 	asked, out := reflect.ValueOf(q).Elem(), reflect.ValueOf(all).Elem()
-	asked.FieldByName("Limit").SetInt(PageMost)
+	asked.FieldByName("Limit").SetInt(MaxPageSize)
 	for {
 		page, err := ask()
 		if err != nil {

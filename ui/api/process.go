@@ -57,7 +57,7 @@ type Hosting interface {
 	CompareApp(ctx context.Context, address string) error
 }
 
-// The endpoints that also work without a node. See [Begin].
+// The endpoints that also work without a node. See [HandlerWithoutNode].
 var (
 	OpenRoute = declareProcessCall(openLink, Route[OpenRequest, OpenResponse]{
 		Path: "open", Acts: true,

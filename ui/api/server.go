@@ -71,9 +71,9 @@ func (s *Server) surviveFaults(next http.Handler) http.Handler {
 	})
 }
 
-// Begin returns the handler for a process that has no node yet, because its user
+// HandlerWithoutNode returns the handler for a process that has no node yet, because its user
 // is still creating or joining a co-op. Routes that need a node return an error.
-func Begin(language *words.Language, process Process) http.Handler {
+func HandlerWithoutNode(language *words.Language, process Process) http.Handler {
 	return byLanguage(language, func(l *words.Language) http.Handler {
 		s := &Server{PlainSpeaker: words.Speaker{Language: l}, Process: process}
 		return s.handlerWithoutNode()

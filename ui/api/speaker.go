@@ -35,7 +35,7 @@ func coopSpeaker(v *view.View, labels *view.Labels, out words.Speaker) words.Spe
 	out.Typed = func(a reason.Arg) string {
 		switch a.Kind {
 		case reason.KindID:
-			return view.Typed(s, a.ID())
+			return view.TypedMember(s, a.ID())
 		case reason.KindKey:
 			return view.TypedSeat(s, a.Key())
 		}

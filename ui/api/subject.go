@@ -47,7 +47,7 @@ func (t SubjectTable) Describe() Table {
 // AllRows reads every page of a table.
 func (t SubjectTable) AllRows(pr *Presenter) (all []Row, err error) {
 	for after := ""; ; {
-		page := RowPage{Page: Page{After: after, Limit: PageMost}}
+		page := RowPage{Page: Page{After: after, Limit: MaxPageSize}}
 		if err := t.Read(pr, &page); err != nil {
 			return nil, err
 		}

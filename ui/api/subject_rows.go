@@ -55,16 +55,16 @@ func AddPage[T Row](p *RowPage, rows []T, next string, err error) error {
 // RankedID is a position in the order of [EachInPage].
 type RankedID struct {
 	Rank int64
-	Id   record.ID
+	ID   record.ID
 }
 
 // Compare orders positions by descending rank, and then by ID.
 func (a RankedID) Compare(b RankedID) int {
-	return cmp.Or(cmp.Compare(b.Rank, a.Rank), a.Id.Compare(b.Id))
+	return cmp.Or(cmp.Compare(b.Rank, a.Rank), a.ID.Compare(b.ID))
 }
 
 // String returns the cursor that [ParseRankedID] reads.
-func (a RankedID) String() string { return fmt.Sprintf("%d.%s", a.Rank, a.Id) }
+func (a RankedID) String() string { return fmt.Sprintf("%d.%s", a.Rank, a.ID) }
 
 // ParseRankedID parses a cursor from [RankedID.String].
 func ParseRankedID(cursor string) (RankedID, error) {
@@ -83,7 +83,7 @@ func OfferRanked(page *Pager[RankedID], sorted []RankedID, wanted func(record.ID
 		sorted = sorted[sort.Search(len(sorted), func(i int) bool { return sorted[i].Compare(*page.After) > 0 }):]
 	}
 	for i, offered := 0, 0; i < len(sorted) && offered <= page.Size; i++ {
-		if wanted(sorted[i].Id) {
+		if wanted(sorted[i].ID) {
 			page.Offer(sorted[i])
 			offered++
 		}
@@ -96,7 +96,7 @@ func ConvertRanked[A any](page *Pager[RankedID], show func(record.ID) A) (all []
 	if more {
 		next = chosen[len(chosen)-1].String()
 	}
-	return ConvertAll(chosen, func(at RankedID) A { return show(at.Id) }), next
+	return ConvertAll(chosen, func(at RankedID) A { return show(at.ID) }), next
 }
 
 // EachInPage calls add for one page of the items in t, highest rank first. A nil rank sorts by ID alone. The cursor
@@ -109,7 +109,7 @@ func EachInPage[V any](
 		return err
 	}
 	for id, item := range t.All() {
-		at := RankedID{Id: id}
+		at := RankedID{ID: id}
 		if rank != nil {
 			at.Rank = rank(item)
 		}
@@ -117,8 +117,8 @@ func EachInPage[V any](
 	}
 	chosen, more := page.Result()
 	for _, at := range chosen {
-		item, _ := t.Get(at.Id)
-		if err := add(at.Id, item); err != nil {
+		item, _ := t.Get(at.ID)
+		if err := add(at.ID, item); err != nil {
 			return err
 		}
 		if more {

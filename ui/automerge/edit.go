@@ -155,7 +155,7 @@ func (p *planner) command(field string, value any) (command.Command, error) {
 	}
 	id := p.doc.String()
 	var to struct {
-		market.Listing
+		market.ListingFields
 		Status listing.Status `json:"status"`
 	}
 	switch {
@@ -164,7 +164,7 @@ func (p *planner) command(field string, value any) (command.Command, error) {
 	case p.section == drafts:
 		return decide.CorrectTitle{Proposal: id, Title: *to.Title}, nil
 	case field != "status":
-		return market.EditListing{ID: id, Listing: to.Listing}, nil
+		return market.EditListing{ID: id, ListingFields: to.ListingFields}, nil
 	case to.Status == listing.Open:
 		return market.ReopenListing{ID: id}, nil
 	case to.Status == listing.Closed:

@@ -179,7 +179,7 @@ func countEdits(h *nodetest.House, doc record.ID) int {
 }
 
 func offer(title string) market.AddListing {
-	return market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Text: new("Fresh.")}}
+	return market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: &title, Text: new("Fresh.")}}
 }
 
 // rewrite edits a draft as its page does.

@@ -20,7 +20,7 @@ func BenchmarkTargetDeliveryMarks(b *testing.B) {
 	c.fillOrder(6)
 	c.Reopen()
 	for i := range 50 {
-		c.Does(market.AddListing{Listing: webtest.ListingCalled(fmt.Sprint("Bread ", i))})
+		c.Does(market.AddListing{ListingFields: webtest.ListingCalled(fmt.Sprint("Bread ", i))})
 	}
 	ana := webtest.OpenAsMember(b, c.House)
 	views := [2]func(*api.Presenter){func(pr *api.Presenter) { pr.Me.Devices = nil }, func(*api.Presenter) {}} // without and with marks

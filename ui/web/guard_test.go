@@ -131,12 +131,12 @@ func TestHostileTextsStayText(t *testing.T) {
 	pages, kind := []string{"/", "/offers", "/find?q=a%E2%80%AEb"}, "offer"
 	for _, text := range hostile {
 		title := text
-		l := market.Listing{Kind: &kind, Title: &title, Text: &text, Category: &text, Place: &text, Quantity: &text}
-		if bo.Try(t.Context(), market.AddListing{Listing: l}) != nil { // some texts are not valid titles
+		l := market.ListingFields{Kind: &kind, Title: &title, Text: &text, Category: &text, Place: &text, Quantity: &text}
+		if bo.Try(t.Context(), market.AddListing{ListingFields: l}) != nil { // some texts are not valid titles
 			title = "Offer"
-			l = market.Listing{Kind: &kind, Title: &title, Text: &text}
+			l = market.ListingFields{Kind: &kind, Title: &title, Text: &text}
 		}
-		id := bo.Does(market.AddListing{Listing: l}).String()
+		id := bo.Does(market.AddListing{ListingFields: l}).String()
 		bo.Does(market.Comment{About: id, Text: text})
 		pages = append(pages, "/offers/"+id)
 	}
@@ -213,7 +213,7 @@ func TestJoinedEmojiDoNotWidenAPage(t *testing.T) {
 	wide := strings.Repeat("👩\u200d", 30) + "👩"
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := webtest.OpenAsMember(t, ana)
-	offer := ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &wide, Text: &wide, Place: &wide}}).String()
+	offer := ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: &wide, Text: &wide, Place: &wide}}).String()
 	poll := ana.Does(decide.OpenProposal{Title: wide, Text: wide}).String()
 	ana.Does(market.Comment{About: offer, Text: wide})
 	ana.Does(market.Comment{About: poll, Text: "```\nsoup" + strings.Repeat(" ", 600) + "and 500 euro\n```"}) // nor may a code block

@@ -64,7 +64,7 @@ func newGuestCoop(t *testing.T) guestCoop {
 	c.do(ana, payments.ProposeJournal{Note: "HUSH stall", Unit: "euro",
 		Legs: []payments.JournalLeg{{From: "Bo", To: "Chi", Amount: "4.49"}, {From: "Chi", To: "Ana", Amount: "4.49"}}})
 
-	van := c.do(ana, market.AddListing{Listing: webtest.ListingCalled("Van")})
+	van := c.do(ana, market.AddListing{ListingFields: webtest.ListingCalled("Van")})
 	c.do(ana, market.SetStock{Listing: van, Mode: "bookable"})
 	tomorrow := ana.Now().AddDate(0, 0, 1).Format("2006-01-02")
 	c.do(ana, market.AcceptDeal{Deal: c.do(c.bo, market.RequestDeal{

@@ -340,7 +340,7 @@ func TestPagesHaveNoUntranslatedText(t *testing.T) {
 		bo.Does(decide.OpenProposal{Title: "T", Text: "Why", Effects: effects})
 	}
 	price := "gift"
-	bread := bo.Does(market.AddListing{Listing: market.Listing{Kind: &offer, Title: &offer, Price: &price}}).String()
+	bread := bo.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &offer, Price: &price}}).String()
 	bo.Does(market.Comment{About: bread, Text: "Fresh"})
 	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "euro"})
 	bo.Does(payments.Request{Who: "Ana", Amount: "1", Unit: "hour"})

@@ -52,7 +52,7 @@ func TestChangesByOthersStayInLiveRegions(t *testing.T) {
 	tier.Long(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, bo, all := webtest.OpenAsMember(t, ana), others[0], append(others, ana)
-	bread := bo.Does(market.AddListing{Listing: webtest.ListingCalled("Bread")}).String()
+	bread := bo.Does(market.AddListing{ListingFields: webtest.ListingCalled("Bread")}).String()
 	office := bo.Does(decide.OpenProposal{Title: "Bo pays", Text: "He can count.",
 		Effects: []string{"office:Bo,treasurer", "budget:Bo,1 hour,flour"}}).String()
 	text := bo.Does(decide.DraftProposal{Title: "House rules", Text: "Close the door."})
@@ -69,10 +69,10 @@ func TestChangesByOthersStayInLiveRegions(t *testing.T) {
 	} {
 		before[path] = staticText(t, path, a.Get(path))
 	}
-	bo.Does(market.EditListing{ID: bread, Listing: market.Listing{
+	bo.Does(market.EditListing{ID: bread, ListingFields: market.ListingFields{
 		Title: new("Rye bread"), Text: new("On Fridays"), Price: new("2 hour"), Place: new("Depot")}})
 	bo.Does(market.CloseListing{ID: bread})
-	bo.Does(market.AddListing{Listing: webtest.ListingCalled("White bread")})
+	bo.Does(market.AddListing{ListingFields: webtest.ListingCalled("White bread")})
 	bo.Does(decide.EditText{Draft: draft, Text: "Close the shed."})
 	others[1].Does(decide.EditText{Draft: draft, Text: "Close the gate.", Base: []record.ID{text}})
 	bo.Does(payments.Accept{Payment: paid})
@@ -101,7 +101,7 @@ func TestSharedFiguresSayWhoHasSynced(t *testing.T) {
 	a, poll := webtest.OpenAsMember(t, ana), ana.Does(decide.OpenProposal{Title: "A bell"}).String()
 	nodetest.AwaitSame(append(others, ana)...)
 	street.Part(ana)
-	ana.Await("she is alone", func(v *view.View) bool { return !peers.Apart(v).IsZero() })
+	ana.Await("she is alone", func(v *view.View) bool { return !peers.OfflineSince(v).IsZero() })
 	ana.Sleep(48 * time.Hour)
 	for _, path := range []string{
 		"/", "/money", "/money/statement", "/treasury", "/decisions", "/decisions/" + poll, "/people/" + webtest.IDOf(others[0]),

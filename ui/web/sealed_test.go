@@ -50,7 +50,7 @@ func plantMarks(t *testing.T, anas, bos *nodetest.House, settle func()) (planted
 		settle()
 		return webtest.PagePath(page)
 	}
-	listing := anas.Does(market.AddListing{Listing: webtest.ListingCalled("Sewing")}).String()
+	listing := anas.Does(market.AddListing{ListingFields: webtest.ListingCalled("Sewing")}).String()
 	send(ana, "/messages/"+webtest.IDOf(bos), "send", "text", word("message"))
 	send(bo, "/messages/"+webtest.IDOf(anas)+"?about="+listing, "send", "text", word("listing"))
 	send(bo, "/agreement", "answer", "text", word("answers"))

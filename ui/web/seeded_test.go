@@ -35,7 +35,7 @@ func TestMeetingLinksOnlyToExistingMinutes(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, me, bo := webtest.OpenAsMember(t, ana), ana.See().Me.ID, others[0].See().Me.ID
 	draft := ana.Does(decide.DraftProposal{Title: "Agenda", Text: "Nothing"})
-	offer := ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Bread")}})
+	offer := ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Bread")}})
 	for _, doc := range []record.ID{draft, offer, me} {
 		id := ana.Does(webtest.SignedAsIs{Kind: meeting.KindCall, Body: meeting.CallBody{
 			Title: "Assembly", Doc: doc, Version: []record.ID{doc}, Start: ana.Now().UnixMilli(), Chair: me, Secretary: bo,

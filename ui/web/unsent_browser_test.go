@@ -18,7 +18,7 @@ func TestUnsentTextSurvivesUntilItIsSent(t *testing.T) {
 	ctx := webtest.SlowBrowser(t)
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	tab := webtest.OpenTab(t, ctx, ana)
-	listing := "/offers/" + ana.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
+	listing := "/offers/" + ana.Does(market.AddListing{ListingFields: webtest.ListingCalled("Jam")}).String()
 	for _, form := range []struct{ path, field, buttons string }{
 		{listing, "text", "Post comment"},
 		{"/offers/new", "title", "Cancel"},

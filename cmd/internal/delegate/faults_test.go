@@ -203,7 +203,7 @@ func TestCopyRenewedTwiceIsNoConflict(t *testing.T) {
 		time.Sleep(2 * time.Millisecond)
 	}
 	r.settle()
-	if all := ask(t, hill.seat, allapi.StatusRoute, allapi.StatusRequest{}).TasksOf(market.TaskSettle); len(all) > 0 {
+	if all := ask(t, hill.seat, allapi.StatusRoute, allapi.StatusRequest{}).TasksOf(market.TaskSettleListing); len(all) > 0 {
 		t.Errorf("Hill is asked to choose between %v", all[0].Listing.Apart)
 	}
 }

@@ -96,7 +96,7 @@ func TestThreeTimeBanksTradeForAMonth(t *testing.T) {
 
 	t.Log("listings change while either delegate is away")
 	for i, title := range []string{"Guitar", "Lesson", "Piano"} {
-		hill.officer.Does(market.EditListing{ID: lesson, Listing: market.Listing{Title: &title}})
+		hill.officer.Does(market.EditListing{ID: lesson, ListingFields: market.ListingFields{Title: &title}})
 		r.settle(valley.delegates[i%2])
 		r.wantListings(valley, "Cake Moor", title+" Hill")
 	}

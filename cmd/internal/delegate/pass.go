@@ -26,7 +26,9 @@ type side struct {
 
 // snapshot reads a node's side. It fails if the node is broken, or has not joined.
 func snapshot(ctx context.Context, n *node.Node) (s side, err error) {
-	err = n.Read(ctx, func(v *view.View) { s = side{View: v, node: n, current: v.State != nil && peers.Reachable(v)} })
+	err = n.Read(ctx, func(v *view.View) {
+		s = side{View: v, node: n, current: v.State != nil && peers.TellersReachable(v)}
+	})
 	switch {
 	case err != nil:
 	case s.Broken != nil:

@@ -83,13 +83,13 @@ func (p *pass) send(on side, to, about record.ID, text string) bool {
 				return nil, nil
 			}
 		}
-		readers, err := messages.MessageReaders(a.View, to, nil)
+		readers, err := messages.Readers(a.View, to, nil)
 		if (err != nil && to != a.Me.ID) || len([]rune(text)) > sealed.MaxLen {
 			return nil, nil
 		}
 		body, err := seal.Text(a.Coop, a.Device, sealed.Address{
 			Purpose: sealed.Message, To: to, About: about, People: readers,
-			Roles: messages.MessageRoles(a.View, to, nil),
+			Roles: messages.Roles(a.View, to, nil),
 		}, text)
 		return []command.Unsigned{{Kind: document.KindCreate, Body: body}}, err
 	})

@@ -289,5 +289,5 @@ func (s signed) Records(*command.Author) ([]command.Unsigned, error) { return s,
 func act(kind string, body any) signed { return signed{{Kind: kind, Body: record.MarshalFields(body)}} }
 
 func offer(title string, shared bool) market.AddListing {
-	return market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Price: new("1 hour")}, Shared: &shared}
+	return market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: &title, Price: new("1 hour")}, Shared: &shared}
 }

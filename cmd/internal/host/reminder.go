@@ -154,7 +154,7 @@ func (c hostedCoop) List(
 	ctx context.Context, device record.Key, ignored []record.ID, l *words.Language,
 ) (remind.List, error) {
 	return readJoined(ctx, c.node, func(v *view.View) (remind.List, error) {
-		theirs := service.OfDevice(v, device, ignored)
+		theirs := service.ViewOfDevice(v, device, ignored)
 		theirs.Requests = c.mailbox.Waiting(theirs.Me.Devices)
 		return listReminders(theirs, l), c.checkAppointed(v)
 	})

@@ -64,7 +64,8 @@ func (i *Instance) takeRequest(ctx context.Context, r storefront.Request) error 
 		if err := (hostedCoop{name: i.hosting.Name}).checkAppointed(v); err != nil {
 			return nil, err // no seller would ever fetch it
 		}
-		return customer.Seal(v, view.Request{Items: r.Items, Customer: who, Language: r.Language, Receipt: r.Receipt})
+		return customer.Seal(v,
+			view.CustomerRequest{Items: r.Items, Customer: who, Language: r.Language, Receipt: r.Receipt})
 	})
 	if err != nil {
 		return err

@@ -70,7 +70,7 @@ func (s *setup) await(ctx context.Context, ui *webUI, ready func()) error {
 	if err != nil {
 		return err
 	}
-	begin := api.Begin(words.English, api.Process{Down: stop, Open: ui.address})
+	begin := api.HandlerWithoutNode(words.English, api.Process{Down: stop, Open: ui.address})
 	defer serveHTTP(l, s.host.identify(begin))()
 	ready()
 	select {

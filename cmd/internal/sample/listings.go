@@ -15,11 +15,11 @@ var pictures embed.FS
 
 // post publishes a listing, and returns its ID. The picture may be "".
 func (c *Coop) post(owner, picture, kind, price, category, title string) string {
-	fields := market.Listing{Kind: &kind, Title: &title, Price: &price, Category: &category}
+	fields := market.ListingFields{Kind: &kind, Title: &title, Price: &price, Category: &category}
 	if picture != "" {
 		fields.Photos = &[]string{c.addPhoto(picture)}
 	}
-	return c.do(owner, market.AddListing{Listing: fields})
+	return c.do(owner, market.AddListing{ListingFields: fields})
 }
 
 // addPhoto stores one of the pictures in the founder's folder, from where other nodes fetch it. It returns its name.

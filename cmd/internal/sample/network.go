@@ -49,8 +49,8 @@ func (c *Coop) ShareOffers() error {
 		c.text("Piano tuning", "Klavier stimmen", "Afinar el piano"),
 		c.text("Bread-baking class", "Brotbackkurs", "Taller de pan"),
 	} {
-		offer := market.Listing{Kind: new("offer"), Title: &title, Price: new("2 hour")}
-		c.do(femi, market.AddListing{Listing: offer, Shared: new(true)})
+		offer := market.ListingFields{Kind: new("offer"), Title: &title, Price: new("2 hour")}
+		c.do(femi, market.AddListing{ListingFields: offer, Shared: new(true)})
 	}
 	return c.err
 }

@@ -104,7 +104,7 @@ func (h *foodHistory) setUp() {
 	h.ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Code: "oil", Name: "Oil", Price: "4", Add: "5000"}}})
 	pass(banking.ProposeBankAccount{Name: "Bank"})
 	pass(decide.OpenProposal{Title: "Shop", Effects: []string{"storefront:address=https://shop.example.org"}})
-	honey := h.ana.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Honey"), Price: new("6 euro")}})
+	honey := h.ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Honey"), Price: new("6 euro")}})
 	h.ana.Does(sales.PublishListings{Listings: []string{honey.String()}})
 	for part := range slices.Chunk(h.helped, member.MaxDeviceless) {
 		pass(people.ProposeWithoutDevice{Names: part, Helpers: []string{"Ana"},

@@ -43,7 +43,7 @@ func WithFullNames(h *House, run func(renamed map[string]string)) {
 // rename changes the user's name and waits until some houses show it. It reports false if that is refused.
 func (h *House) rename(name string, houses []*House) bool {
 	h.t.Helper()
-	id, confirms := h.See().Me.ID, Ask(h, peers.Reachable)
+	id, confirms := h.See().Me.ID, Ask(h, peers.TellersReachable)
 	if _, err := h.Do(context.Background(), people.Rename{Name: name}); err != nil {
 		return false
 	}

@@ -34,7 +34,8 @@ func (h *House) Offers(title string, pictures ...[]byte) (id record.ID, photos [
 		photos, names = append(photos, p), append(names, p.String())
 	}
 	offer := string(listing.Offer)
-	return h.Does(market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title, Photos: &names}}), photos
+	return h.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &title, Photos: &names}}),
+		photos
 }
 
 // AwaitPhotos waits until all renditions are stored if here is set, and

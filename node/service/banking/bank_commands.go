@@ -103,7 +103,7 @@ func (cmd RequestPayout) Records(a *command.Author) ([]command.Unsigned, error) 
 	if err := a.CheckRecord(request[0]); err != nil {
 		return nil, err
 	}
-	return request, payments.Offline(a.View, u.Code, n)
+	return request, payments.OfflineLimitError(a.View, u.Code, n)
 }
 
 // DeclinePayout returns a requested payout to the balance of the person who asked for it.

@@ -22,8 +22,8 @@ import (
 	"coop/node/view"
 )
 
-// BooksEffects describes the effects that concern levies, periods and shares.
-var BooksEffects = []command.EffectSpec{
+// Effects describes the effects that concern levies, periods and shares.
+var Effects = []command.EffectSpec{
 	{Kind: proposal.EffectLevy, Group: command.MoneyGroup, Title: reason.New("propose/levy"), Fields: levyFields()},
 	{
 		Kind: proposal.EffectCapital, Group: command.MoneyGroup, Title: reason.New("propose/capital"),

@@ -28,7 +28,7 @@ func (cmd BuyShares) Records(a *command.Author) ([]command.Unsigned, error) {
 	if u, _ := a.State.People.Unit(c.Unit); cmd.Price != "" && cmd.Price != ledger.FormatAmount(c.Price, u) {
 		return nil, reason.New("share/other-price", reason.Amount{N: c.Price, Unit: c.Unit})
 	}
-	return command.FieldRecord(period.KindShareBuy, b), payments.Offline(a.View, c.Unit, count*c.Price)
+	return command.FieldRecord(period.KindShareBuy, b), payments.OfflineLimitError(a.View, c.Unit, count*c.Price)
 }
 
 // ReturnShares gives notice to have shares redeemed.

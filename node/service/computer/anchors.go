@@ -6,9 +6,9 @@ import (
 	"coop/crdt/rules/member"
 )
 
-// Reaches reports whether held contains the last of the anchors stored in the data directory. If not, the store was
-// lost or rolled back.
-func Reaches(held *coop.Coop, anchors []record.ID) bool {
+// HasLastAnchor reports whether held contains the last of the anchors stored in the data directory. If not, the store
+// was lost or rolled back.
+func HasLastAnchor(held *coop.Coop, anchors []record.ID) bool {
 	if held.History().Len() == 0 {
 		return false
 	}
@@ -19,18 +19,18 @@ func Reaches(held *coop.Coop, anchors []record.ID) bool {
 	return there
 }
 
-// Refilled reports whether held has the same history as the node had when it stored anchors. The check is needed
+// MatchesAnchors reports whether held has the same history as the node had when it stored anchors. The check is needed
 // because the keys of former tellers could sign a different history.
-func Refilled(held *coop.Coop, anchors []record.ID) bool {
+func MatchesAnchors(held *coop.Coop, anchors []record.ID) bool {
 	if held.History().Len() == 0 || len(anchors) == 0 {
 		return held.History().Len() > 0
 	}
-	return Holds(held, member.Invite{Leader: anchors[len(anchors)-1], Anchors: AnchorsHash(anchors)})
+	return MatchesInvite(held, member.Invite{Leader: anchors[len(anchors)-1], Anchors: AnchorsHash(anchors)})
 }
 
-// Holds reports whether c has the history that an invitation names: the same anchors, and its leader committed. A
-// forged history cannot satisfy both.
-func Holds(c *coop.Coop, invite member.Invite) bool {
+// MatchesInvite reports whether c has the history that an invitation names: the same anchors, and its leader committed.
+// A forged history cannot satisfy both.
+func MatchesInvite(c *coop.Coop, invite member.Invite) bool {
 	if c.History().Len() == 0 {
 		return false
 	}

@@ -19,7 +19,7 @@ const (
 )
 
 // BackupDue returns a reminder to make a backup, or nil. It reminds only if the last backup is old and lacks a record
-// of the user's that no other device is known to hold. The argument is the result of [peers.Kept].
+// of the user's that no other device is known to hold. The argument is the result of [peers.Unshared].
 func BackupDue(v *view.View, kept []record.ID) *reason.Reason {
 	last := time.UnixMilli(v.Backup.Time)
 	if since := v.Now.Sub(last); 0 <= since && since < backupInterval { // a backup dated in the future does not count

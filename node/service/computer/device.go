@@ -87,7 +87,7 @@ func moveSeatTasks(v *view.View) (list view.TaskList) {
 // be confirmed, because its owner's older one is an unreachable teller.
 func signReplacementTasks(v *view.View) (list view.TaskList) {
 	committed := v.State.Committed.People
-	if len(v.State.Pending) == 0 || !tellers.SearchedForPeers(v) || peers.Reachable(v) ||
+	if len(v.State.Pending) == 0 || !tellers.SearchedForPeers(v) || peers.TellersReachable(v) ||
 		!committed.Consents(v.Me.ID, v.Device) {
 		return list
 	}

@@ -127,7 +127,7 @@ func latestSaves(v *view.View) map[order.Key][]basketSave {
 			at := h.At(ref)
 			return (!peers.SavesBasket(at.Kind) && at.Kind != coop.KindOnBehalf) || v.State.Acts.Problems.Has(at.ID)
 		})
-		refs = append(refs, wrote[max(0, len(wrote)-orders.MaxApartSaves):]...)
+		refs = append(refs, wrote[max(0, len(wrote)-orders.MaxConcurrentSaves):]...)
 	}
 	slices.Sort(refs)
 	latest := map[order.Key][]basketSave{}

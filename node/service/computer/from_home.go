@@ -15,25 +15,25 @@ type Health int
 
 // The values of [Health].
 const (
-	Unknown Health = iota
-	Well
-	Ill
+	HealthUnknown Health = iota
+	HealthGood
+	HealthBad
 )
 
-// FromHome says how syncing from home is going, with the one step that helps. A peer that does not answer is no fault,
-// because it is most often just off.
-func FromHome(s reach.Status) (Health, *reason.Reason) {
+// FromHomeStatus says how syncing from home is going, with the one step that helps. A peer that does not answer is no
+// fault, because it is most often just off.
+func FromHomeStatus(s reach.Status) (Health, *reason.Reason) {
 	switch s.State {
 	case reach.Phone:
 		return phoneFromHome(s)
 	case reach.Off:
-		return Unknown, reason.New("afar/off")
+		return HealthUnknown, reason.New("afar/off")
 	case reach.Unlisted:
-		return Ill, reason.New("afar/unlisted")
+		return HealthBad, reason.New("afar/unlisted")
 	case reach.Stopped:
-		return Unknown, reason.New("afar/stopped")
+		return HealthUnknown, reason.New("afar/stopped")
 	case reach.NoUDP:
-		return Ill, reason.New("afar/no-udp")
+		return HealthBad, reason.New("afar/no-udp")
 	}
 	connected := devicesBy(s, reach.Direct, reach.Relayed, reach.Address)
 	blocked := devicesBy(s, reach.PortsVary)
@@ -41,22 +41,22 @@ func FromHome(s reach.Status) (Health, *reason.Reason) {
 	isCutOff := s.ChangesPorts && s.ReachedFromAfar.IsZero()
 	switch {
 	case s.State == reach.Silent && len(connected) == 0:
-		return Ill, reason.New("afar/silent")
+		return HealthBad, reason.New("afar/silent")
 	case len(connected) > 0:
-		return Well, reason.New("afar/connected", len(connected))
+		return HealthGood, reason.New("afar/connected", len(connected))
 	case len(neighbours) > 0:
-		return Unknown, reason.New("afar/same-address", neighbours)
+		return HealthUnknown, reason.New("afar/same-address", neighbours)
 	case len(blocked) > 0:
-		return Unknown, reason.New("afar/blocked", blocked, stepTowardsOpenPort(s))
+		return HealthUnknown, reason.New("afar/blocked", blocked, stepTowardsOpenPort(s))
 	case s.State == reach.Searching:
-		return Unknown, reason.New("afar/searching")
+		return HealthUnknown, reason.New("afar/searching")
 	case isCutOff:
-		return Unknown, reason.New("afar/strict-router", stepTowardsOpenPort(s))
+		return HealthUnknown, reason.New("afar/strict-router", stepTowardsOpenPort(s))
 	}
 	if silent := devicesBy(s, reach.Unanswered); len(silent) > 0 {
-		return Unknown, reason.New("afar/no-answer", silent)
+		return HealthUnknown, reason.New("afar/no-answer", silent)
 	}
-	return Unknown, reason.New("afar/nobody")
+	return HealthUnknown, reason.New("afar/nobody")
 }
 
 // silentNeighbours returns the devices that do not answer, although their note has this computer's public address.
@@ -89,79 +89,79 @@ func stepTowardsOpenPort(s reach.Status) *reason.Reason {
 	return reason.New("afar/step-others")
 }
 
-// Router says what became of asking the router for a port. It returns nil until the DHT has answered.
-func Router(s reach.Status) (Health, *reason.Reason) {
+// RouterStatus says what became of asking the router for a port. It returns nil until the DHT has answered.
+func RouterStatus(s reach.Status) (Health, *reason.Reason) {
 	switch s.Port {
 	case reach.PortNotAsked:
-		return Unknown, nil
+		return HealthUnknown, nil
 	case reach.PortNoHome:
-		return Unknown, reason.New("router/no-home", reach.RelayBytesPerDay/bytesPerMB)
+		return HealthUnknown, reason.New("router/no-home", reach.RelayBytesPerDay/bytesPerMB)
 	case reach.PortAway:
-		return Unknown, reason.New("router/away")
+		return HealthUnknown, reason.New("router/away")
 	case reach.PortAsking:
-		return Unknown, reason.New("router/asking")
+		return HealthUnknown, reason.New("router/asking")
 	case reach.PortRefused:
 		if s.RouterDeclined {
-			return Unknown, reason.New("router/declined")
+			return HealthUnknown, reason.New("router/declined")
 		}
-		return Unknown, reason.New("router/refused")
+		return HealthUnknown, reason.New("router/refused")
 	case reach.PortShared:
-		return Unknown, reason.New("router/shared")
+		return HealthUnknown, reason.New("router/shared")
 	}
 	switch {
 	case s.ReachedFromAfar.IsZero() && s.Port == reach.PortOpened:
-		return Unknown, reason.New("router/untried")
+		return HealthUnknown, reason.New("router/untried")
 	case s.ReachedFromAfar.IsZero():
-		return Unknown, reason.New("router/none-untried")
+		return HealthUnknown, reason.New("router/none-untried")
 	case s.Relaying:
-		return Well, reason.New("router/relaying", s.RelayedToday/bytesPerMB, reach.RelayBytesPerDay/bytesPerMB)
+		return HealthGood, reason.New("router/relaying", s.RelayedToday/bytesPerMB, reach.RelayBytesPerDay/bytesPerMB)
 	case s.RelayedToday >= reach.RelayBytesPerDay:
-		return Well, reason.New("router/spent", reach.RelayBytesPerDay/bytesPerMB)
+		return HealthGood, reason.New("router/spent", reach.RelayBytesPerDay/bytesPerMB)
 	}
-	return Well, reason.New("router/reached")
+	return HealthGood, reason.New("router/reached")
 }
 
-// Relay says whether a computer that was set to be a relay has been reached.
-func Relay(s reach.Status, addrs []string) (Health, *reason.Reason) {
+// RelayStatus says whether a computer that was set to be a relay has been reached.
+func RelayStatus(s reach.Status, addrs []string) (Health, *reason.Reason) {
 	switch {
 	case !s.ReachedFromAfar.IsZero():
-		return Well, reason.New("relay/reached")
+		return HealthGood, reason.New("relay/reached")
 	case slices.ContainsFunc(addrs, reach.IsPublic):
-		return Unknown, reason.New("relay/untried")
+		return HealthUnknown, reason.New("relay/untried")
 	}
-	return Unknown, reason.New("relay/behind-router")
+	return HealthUnknown, reason.New("relay/behind-router")
 }
 
-// Inviting tells the issuer of an invitation whether it can be used from another network.
-func Inviting(s reach.Status, i reach.Invitation) (Health, *reason.Reason) {
+// InvitationStatus tells the issuer of an invitation whether it can be used from another network.
+func InvitationStatus(s reach.Status, i reach.Invitation) (Health, *reason.Reason) {
 	switch i {
 	case reach.InvitationWorks:
-		return Well, reason.New("afar/invite-works")
+		return HealthGood, reason.New("afar/invite-works")
 	case reach.InvitationPending:
-		return Unknown, reason.New("afar/invite-pending")
+		return HealthUnknown, reason.New("afar/invite-pending")
 	case reach.InvitationTooLong:
-		return Ill, reason.New("afar/invite-too-long", maxInvitationDays)
+		return HealthBad, reason.New("afar/invite-too-long", maxInvitationDays)
 	case reach.InvitationNoNote:
-		return Ill, reason.New("afar/invite-local")
+		return HealthBad, reason.New("afar/invite-local")
 	case reach.InvitationPortsVary:
-		return Ill, reason.New("afar/invite-strict-router", stepTowardsOpenPort(s))
+		return HealthBad, reason.New("afar/invite-strict-router", stepTowardsOpenPort(s))
 	case reach.InvitationSilent:
-		return Ill, reason.New("afar/invite-not-now", reason.New("afar/silent"))
+		return HealthBad, reason.New("afar/invite-not-now", reason.New("afar/silent"))
 	case reach.InvitationSwitchOff:
 		if s.State == reach.Off {
-			return Ill, reason.New("afar/invite-off")
+			return HealthBad, reason.New("afar/invite-off")
 		}
-		if _, why := FromHome(s); why != nil {
-			return Ill, reason.New("afar/invite-not-now", why)
+		if _, why := FromHomeStatus(s); why != nil {
+			return HealthBad, reason.New("afar/invite-not-now", why)
 		}
 	}
-	return Unknown, nil
+	return HealthUnknown, nil
 }
 
 var maxInvitationDays = int(reach.MaxInvitationLife.Hours() / 24)
 
-// Joining tells a newcomer who has reached nobody what their invitation can do, or returns nil.
-func Joining(s reach.Status) *reason.Reason {
+// JoinStatus tells a newcomer who has reached nobody what their invitation can do, or returns nil.
+func JoinStatus(s reach.Status) *reason.Reason {
 	if s.State == reach.Phone {
 		return phoneJoining(s)
 	}
@@ -186,7 +186,7 @@ func Joining(s reach.Status) *reason.Reason {
 		if s.State == reach.Off {
 			return reason.New("afar/join-off")
 		}
-		_, why := FromHome(s)
+		_, why := FromHomeStatus(s)
 		return why
 	}
 	return nil

@@ -33,7 +33,7 @@ var FromHomeSubject = view.Subject{
 func syncFromHomeTasks(v *view.View) (list view.TaskList) {
 	hasLooked := !v.Since.IsZero() && v.Now.Sub(v.Since) >= connectGrace
 	isOtherPerson := func(p replica.Peer) bool { return peers.IsOtherPerson(v, p) }
-	if !hasLooked || v.Sample || slices.ContainsFunc(v.Peers, isOtherPerson) || peers.Solitary(v) {
+	if !hasLooked || v.Sample || slices.ContainsFunc(v.Peers, isOtherPerson) || peers.IsOnlyUser(v) {
 		return list
 	}
 	if !isUnsyncedFor(v, offerFromHomeAfter) {
@@ -49,7 +49,7 @@ func syncFromHomeTasks(v *view.View) (list view.TaskList) {
 
 // isUnsyncedFor reports whether a change that no other device is known to hold is at least that old.
 func isUnsyncedFor(v *view.View, age time.Duration) bool {
-	kept := peers.Kept(v)
+	kept := peers.Unshared(v)
 	if len(kept) == 0 {
 		return false
 	}

@@ -52,7 +52,7 @@ func (cmd AddHost) Records(a *command.Author) ([]command.Unsigned, error) {
 	if app := AppAddressAt(name); cmd.App && people.Bylaws.Text(member.AppAddress) != app {
 		effects = append(effects, setText(member.AppAddress, app))
 	}
-	others := tellers.Suggest(a.View, tellers.But(old.ID, node.Member))
+	others := tellers.Suggest(a.View, tellers.Excluding(old.ID, node.Member))
 	switch seats := cmd.Teller && !people.IsTeller(node.Member); {
 	case seats && len(others) < minMemberSeats:
 		return nil, reason.New("host/few-computers")
@@ -60,7 +60,7 @@ func (cmd AddHost) Records(a *command.Author) ([]command.Unsigned, error) {
 		others = others[:min(len(others), max(minMemberSeats, len(people.Tellers)-1))]
 		effects = append(effects, setTellers(slices.Insert(others, 0, node.Key)))
 	case replaces && people.IsTeller(old.ID):
-		effects = append(effects, setTellers(tellers.Suggest(a.View, tellers.But(old.ID))))
+		effects = append(effects, setTellers(tellers.Suggest(a.View, tellers.Excluding(old.ID))))
 	}
 	if effects == nil {
 		return nil, reason.New("host/unchanged", name)
@@ -107,7 +107,7 @@ func (cmd RemoveHost) Records(a *command.Author) ([]command.Unsigned, error) {
 		effects = append(effects, setText(member.AppAddress, ""))
 	}
 	if node, ok := AlwaysOn(a.View); ok && people.IsTeller(node.ID) {
-		effects = append(effects, setTellers(tellers.Suggest(a.View, tellers.But(node.ID))))
+		effects = append(effects, setTellers(tellers.Suggest(a.View, tellers.Excluding(node.ID))))
 	}
 	if err := decide.CheckEffectsApply(a, effects); err != nil {
 		return nil, err

@@ -95,8 +95,9 @@ func FindTrouble(v *view.View, typed string) (found Trouble, err error) {
 	return found, reason.New("trouble/several", typed, len(meant))
 }
 
-// SignedRecord loads the evidence of a report. Each ID must be that of a stored record or of one in [view.Local.Proof].
-func SignedRecord(v *view.View, ids []record.ID) (all []Signed) {
+// SignedRecords loads the evidence of a report. Each ID must be that of a stored record or of one in
+// [view.Local.Proof].
+func SignedRecords(v *view.View, ids []record.ID) (all []Signed) {
 	for _, id := range ids {
 		ref, held := v.Coop.History().Find(id)
 		if !held {
@@ -131,8 +132,8 @@ func proof(v *view.View, id record.ID) *record.Record {
 	return v.Proof[i]
 }
 
-// Explain describes a conflict or misbehaviour report: what happened, what it means, and what to do.
-func Explain(v *view.View, t Trouble) (what, means, do *reason.Reason) {
+// ExplainTrouble describes a conflict or misbehaviour report: what happened, what it means, and what to do.
+func ExplainTrouble(v *view.View, t Trouble) (what, means, do *reason.Reason) {
 	kind := "trouble/" + string(t.Kind)
 	what, do = reason.New(kind, t.Person, t.Device), reason.New(kind+"-do", t.Person)
 	means = reason.New(kind+"-means", t.Person, t.Reason)

@@ -39,7 +39,7 @@ func (c *OwedCache) CountsTwice(s *coop.State, k bank.Key, other record.ID, p ba
 		return reason.New("doubt/dues")
 	}
 	if c.unpaid == nil {
-		c.unpaid = append([]Unpaid{}, slices.Concat(UnpaiDOfSuppliers(s), UntransferredClaims(s), UnpaidSales(s))...)
+		c.unpaid = append([]Unpaid{}, slices.Concat(UnpaidOfSuppliers(s), UntransferredClaims(s), UnpaidSales(s))...)
 		c.unpaid = append(c.unpaid, UnpaidWages(s)...)
 	}
 	isWages := slices.ContainsFunc(p.Split, func(part category.Part) bool { return part.Category == "wages" })
@@ -87,7 +87,7 @@ func repeatsPayment(s *coop.State, k bank.Key, other, sale record.ID) *reason.Re
 // InOpeningBalance returns a warning if an invoice seems to be part of its party's opening balance too.
 func InOpeningBalance(s *coop.State, v invoice.Invoice) *reason.Reason {
 	day, amount := s.Years.Opened(v.Unit, year.OpeningItem{Account: v.Supplier})
-	if v.Day > day || Within(v.Owed(), amount) == 0 {
+	if v.Day > day || Clamp(v.Owed(), amount) == 0 {
 		return nil
 	}
 	sum := reason.Amount{N: max(amount, -amount), Unit: v.Unit}
@@ -110,7 +110,7 @@ func lacksCreditNote(s *coop.State, k bank.Key, other record.ID, p bank.Purpose)
 		return false
 	}
 	for v := range view.FirstOf(s.Invoices.From(other), 1) {
-		return Within(k.Amount, v.Owed()) == k.Amount && k.Amount != v.Owed() && OwedTo(s, v.Unit, other) == 0
+		return Clamp(k.Amount, v.Owed()) == k.Amount && k.Amount != v.Owed() && OwedTo(s, v.Unit, other) == 0
 	}
 	return false
 }

@@ -93,7 +93,7 @@ func OwedIn(s *coop.State, k ledger.AccountKey, limit int) []Owed {
 		x.reopenReturned()
 	}
 	for i, o := range x.all {
-		x.all[i].Left = Within(o.Left, o.Total)
+		x.all[i].Left = Clamp(o.Left, o.Total)
 	}
 	return slices.DeleteFunc(x.all, func(o Owed) bool { return o.Cause == record.ID{} || o.Total == 0 })
 }
@@ -207,9 +207,9 @@ func (x *debtScan) pay(paid Owed) (rest int64, found bool) {
 		if i < 0 {
 			continue
 		}
-		n := Within(-rest, cmp.Or(part.Amounts.Total, x.all[i].Left))
-		if Within(rest, x.all[i].Total) != 0 { // more came back than was paid by name
-			n = -Within(rest, x.all[i].Total)
+		n := Clamp(-rest, cmp.Or(part.Amounts.Total, x.all[i].Left))
+		if Clamp(rest, x.all[i].Total) != 0 { // more came back than was paid by name
+			n = -Clamp(rest, x.all[i].Total)
 		}
 		x.all[i].Left = x.all[i].Left - n
 		rest = rest + n
@@ -255,8 +255,8 @@ func causesOf(s *coop.State, debt record.ID) []invoice.Part {
 	return []invoice.Part{{Order: debt}}
 }
 
-// Within returns the number between zero and limit that is nearest to n.
-func Within(n, limit int64) int64 { return min(max(n, min(limit, 0)), max(limit, 0)) }
+// Clamp returns the number between zero and limit that is nearest to n.
+func Clamp(n, limit int64) int64 { return min(max(n, min(limit, 0)), max(limit, 0)) }
 
 // debtCause returns the debt that a payment belongs to, or zero if it pays debts. The result is false if it does
 // neither.

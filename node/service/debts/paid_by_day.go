@@ -32,7 +32,7 @@ func (c *OwedCache) PaidByDay(s *coop.State, v invoice.Invoice) (paid map[bank.D
 	if early != 0 {
 		paid[came], paid[went] = paid[came]+sign*early, paid[went]-sign*early
 	}
-	if unnamed = Within(unnamed, u.Total); unnamed == 0 {
+	if unnamed = Clamp(unnamed, u.Total); unnamed == 0 {
 		return paid, came
 	}
 	assumed = cmp.Or(likelyPayday(s, v, unnamed, early), c.offsetDay(s, v), assumed, v.Day)
@@ -53,11 +53,11 @@ func (c *OwedCache) OpeningPaidByDay(s *coop.State, party record.ID) map[bank.Da
 		paid[k.Day] += amount
 		unnamed -= amount
 	}
-	unnamed = Within(unnamed, u.Total)
+	unnamed = Clamp(unnamed, u.Total)
 	spare := map[bank.Day]int64{}
 	for e, p := range s.Ledger.Statement(ledger.AccountKey{Unit: u.Unit, Owner: party}, 0) {
 		l, isLine := s.Bank.LineOf(p.ID)
-		if !isLine || Within(e.Change, unnamed) == 0 || len(s.Bank.PurposeOf(l.Key).Split) > 0 {
+		if !isLine || Clamp(e.Change, unnamed) == 0 || len(s.Bank.PurposeOf(l.Key).Split) > 0 {
 			continue
 		}
 		spare[l.Day] += e.Change
@@ -66,7 +66,7 @@ func (c *OwedCache) OpeningPaidByDay(s *coop.State, party record.ID) map[bank.Da
 		}
 	}
 	for _, day := range slices.Sorted(maps.Keys(spare)) {
-		part := Within(spare[day], unnamed)
+		part := Clamp(spare[day], unnamed)
 		paid[day] += part
 		unnamed -= part
 	}
@@ -79,7 +79,7 @@ func (c *OwedCache) offsetDay(s *coop.State, v invoice.Invoice) (day bank.Day) {
 	nearest := bank.Day(bank.MaxDay)
 	for o := range s.Invoices.From(v.Supplier) {
 		distance := max(o.Day-v.Day, v.Day-o.Day)
-		if Within(-o.Owed(), v.Owed()) == 0 || o.Unit != v.Unit || distance >= nearest {
+		if Clamp(-o.Owed(), v.Owed()) == 0 || o.Unit != v.Unit || distance >= nearest {
 			continue
 		}
 		if u, ok := Debt(s, o.ID); ok && uncovered(s, u, bank.Key{}) != c.Settlement(s, u, o.ID).Left {
@@ -102,19 +102,19 @@ func refundedPrepayment(s *coop.State, v invoice.Invoice, total int64) (amount i
 		switch day := cmp.Or(l.Day, other.Day, s.YearEnv().DateOf(p).Day); {
 		case day < v.Day || (day == v.Day && other.Rank != 0 && other.Rank < v.Rank):
 			credit += e.Change
-			if isLine && Within(e.Change, total) != 0 && hasSpareMoney(s, l) {
+			if isLine && Clamp(e.Change, total) != 0 && hasSpareMoney(s, l) {
 				came = max(came, day)
 			}
-		case isLine && Within(-e.Change, total) != 0 && len(s.Bank.PurposeOf(l.Key).Pays) == 0:
+		case isLine && Clamp(-e.Change, total) != 0 && len(s.Bank.PurposeOf(l.Key).Pays) == 0:
 			refunded, went = refunded-e.Change, min(cmp.Or(went, day), day)
 		}
 	}
 	for k, named := range linesPaying(s, v.Supplier, v.ID) {
 		if k.Day <= went {
-			total = Within(total-named, total)
+			total = Clamp(total-named, total)
 		}
 	}
-	amount = Within(credit, total) - Within(credit-refunded, total)
+	amount = Clamp(credit, total) - Clamp(credit-refunded, total)
 	// a refund after a credit note is its own
 	if amount == 0 || came == 0 || view.NotEmpty(s.Invoices.CreditsOf(v.ID)) {
 		return 0, 0, 0
@@ -138,7 +138,7 @@ func likelyPayday(s *coop.State, v invoice.Invoice, amount, refunded int64) bank
 		}
 		spare := (isLine && hasSpareMoney(s, l)) || (!isLine && IsCredit(s, p.For) && isOverpaid(s, p.For, day))
 		switch equal := e.Change == amount; {
-		case !spare || Within(e.Change, amount) == 0:
+		case !spare || Clamp(e.Change, amount) == 0:
 		case day >= v.Day:
 			first[equal] = min(cmp.Or(first[equal], day), day)
 		case isLine:
@@ -150,7 +150,7 @@ func likelyPayday(s *coop.State, v invoice.Invoice, amount, refunded int64) bank
 	if credited > prepaid { // the credit note's return has given its tax back
 		prepaid = v.Day
 	}
-	switch Within(balance, amount) {
+	switch Clamp(balance, amount) {
 	case amount:
 		return prepaid
 	case 0:
@@ -180,5 +180,5 @@ func isOverpaid(s *coop.State, id record.ID, day bank.Day) bool {
 			paid += amount
 		}
 	}
-	return paid != Within(paid, u.Total)
+	return paid != Clamp(paid, u.Total)
 }

@@ -30,7 +30,7 @@ func (p *Pairer) take(pays []bank.Paid) {
 		p.taken[paid.Debt] += paid.Amount
 		v, _ := p.state.Invoices.Invoices.Get(paid.Debt)
 		for _, part := range v.Parts {
-			p.taken[part.Order] += Within(paid.Amount, -part.Amounts.Total)
+			p.taken[part.Order] += Clamp(paid.Amount, -part.Amounts.Total)
 		}
 	}
 }
@@ -51,7 +51,7 @@ func (p *Pairer) untaken(debt record.ID, left int64) int64 {
 			}
 		}
 	}
-	return Within(left-p.taken[debt], left)
+	return Clamp(left-p.taken[debt], left)
 }
 
 // open returns a party's debts that a line with this amount could pay or deduct, oldest first.
@@ -91,7 +91,7 @@ func (p *Pairer) Pair(k bank.Key, party record.ID, chosen []Unpaid) (pays []bank
 	if len(chosen)+len(equal) == 0 {
 		equal = p.creditedSince(k, party, all)
 	}
-	isInstalment := func(u Unpaid) bool { return Within(amount, u.Left) == amount }
+	isInstalment := func(u Unpaid) bool { return Clamp(amount, u.Left) == amount }
 	switch isPerson := p.state.People.Members.Has(party); {
 	case len(chosen) > 0:
 	case len(equal) == 1, len(equal) > 1 && equal[0].Kind == "wage": // a salary is the same every month
@@ -151,7 +151,7 @@ func shareAmong(debts []Unpaid, amount int64) (pays []bank.Paid) {
 		case i == len(debts)-1:
 			u.Left = amount
 		case i >= len(credits):
-			u.Left = Within(u.Left, amount)
+			u.Left = Clamp(u.Left, amount)
 		}
 		amount -= u.Left
 		if u.Left != 0 {

@@ -32,7 +32,7 @@ func (x *debtScan) reopenReturned() {
 		}
 	}
 	for _, back := range returns {
-		if Within(back.Left, usual) != 0 {
+		if Clamp(back.Left, usual) != 0 {
 			reopen(x.all, back)
 		}
 	}
@@ -63,7 +63,7 @@ func reopen(all []Owed, back Owed) {
 	for _, exact := range []bool{true, false} {
 		for i, o := range slices.Backward(all) {
 			paid := o.Total - o.Left
-			n := Within(left, paid)
+			n := Clamp(left, paid)
 			if o.Cause != (record.ID{}) && o.Day <= back.Day && n != 0 &&
 				(paid == left || (!exact && (left == back.Left || n == paid))) {
 				all[i].Left = o.Left + n
@@ -79,7 +79,7 @@ func reopen(all []Owed, back Owed) {
 func shareReturned(debts []Unpaid, amount int64) []bank.Paid {
 	var paid []Unpaid
 	for _, u := range debts {
-		if Within(-amount, u.Total) == 0 {
+		if Clamp(-amount, u.Total) == 0 {
 			return nil
 		}
 		paid = append(paid, Unpaid{ID: u.ID, Total: -u.Total, Left: cmp.Or(u.Left-u.Total, -u.Total)})

@@ -30,9 +30,9 @@ func WaitingForSale(s *coop.State, id record.ID) (all []bank.Key) {
 	return all
 }
 
-// StillDue returns what a customer has to pay once the lines of [WaitingForSale] and the waiting corrections are
+// DueForSale returns what a customer has to pay once the lines of [WaitingForSale] and the waiting corrections are
 // confirmed. It is negative for a refund.
-func StillDue(s *coop.State, x sale.Sale) int64 {
+func DueForSale(s *coop.State, x sale.Sale) int64 {
 	due := x.Due()
 	for _, k := range WaitingForSale(s, x.ID) {
 		due -= k.Amount
@@ -63,7 +63,9 @@ func movingToSale(s *coop.State, id record.ID) (sum int64) {
 // SalesOfCustomer returns the sales from the same cart as x, and all sales to its customer. Both include x, or are
 // empty if this device does not know the customer.
 func SalesOfCustomer(v *view.View, x sale.Sale) (cart, all []sale.Sale) {
-	i := slices.IndexFunc(v.Requests, func(r view.Request) bool { return r.ID == x.Source && r.Customer.Name != "" })
+	i := slices.IndexFunc(v.Requests, func(r view.CustomerRequest) bool {
+		return r.ID == x.Source && r.Customer.Name != ""
+	})
 	if i < 0 {
 		return nil, nil
 	}

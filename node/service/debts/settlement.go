@@ -124,7 +124,7 @@ func uncovered(s *coop.State, u Unpaid, except bank.Key) int64 {
 			left -= amount
 		}
 	}
-	return Within(left, u.Total)
+	return Clamp(left, u.Total)
 }
 
 // Settlement says how far a debt is paid.
@@ -155,7 +155,7 @@ func (c *OwedCache) Settlement(s *coop.State, u Unpaid, causes ...record.ID) (x 
 		open += uncovered(s, whole, bank.Key{})
 	}
 	own := uncovered(s, u, bank.Key{})
-	x.Left, open = Within(x.Left, Within(own+returned, u.Total)), Within(open, own)
+	x.Left, open = Clamp(x.Left, Clamp(own+returned, u.Total)), Clamp(open, own)
 	x.Assumed = returned != 0 || (open != 0 && (x.Assumed || x.Left != open))
 	return x
 }

@@ -79,7 +79,7 @@ func sideOfDebt(s *coop.State, cause record.ID) int {
 func UnpaidPurchases(s *coop.State, k ledger.AccountKey) (sum int64) {
 	for _, o := range OwedIn(s, k, maxOwedScan) {
 		if order, ok := s.Orders.Orders.Get(o.Cause); o.side > 0 && (!ok || order.Status.Final()) {
-			sum += Within(o.Left-s.Allowances.Held(o.Cause, k.Owner), o.Left)
+			sum += Clamp(o.Left-s.Allowances.Held(o.Cause, k.Owner), o.Left)
 		}
 	}
 	return sum

@@ -16,18 +16,18 @@ const (
 	maxGuessedDays  = 7
 )
 
-// looseLine is a line whose money is in suspense: it is unidentified, or one side of a transfer between the co-op's
+// LooseLine is a line whose money is in suspense: it is unidentified, or one side of a transfer between the co-op's
 // own accounts.
-type looseLine struct {
+type LooseLine struct {
 	bank.Line
 	To record.ID // the other account of a transfer, or zero
 }
 
 // IsTransfer reports whether l names another of the co-op's accounts.
-func (l looseLine) IsTransfer() bool { return l.To != record.ID{} }
+func (l LooseLine) IsTransfer() bool { return l.To != record.ID{} }
 
 // pairs reports whether l and o, which have opposite amounts, are the two sides of one transfer.
-func (l looseLine) pairs(o looseLine) bool {
+func (l LooseLine) pairs(o LooseLine) bool {
 	days := bank.Day(maxGuessedDays)
 	if l.IsTransfer() || o.IsTransfer() {
 		days = maxTransferDays
@@ -38,13 +38,13 @@ func (l looseLine) pairs(o looseLine) bool {
 
 // LooseLines returns the lines in suspense that have no other side, oldest first. It looks at the waiting lines of each
 // account and its latest posted ones, up to limit of each.
-func LooseLines(s *coop.State, limit int) (all []looseLine) {
+func LooseLines(s *coop.State, limit int) (all []LooseLine) {
 	suspense, units := bank.SuspenseID(s.People.Coop), map[record.ID]string{}
 	add := func(l bank.Line) {
 		if other := l.Versions[0].Other; s.Bank.Accounts.Has(other) {
-			all = append(all, looseLine{l, other})
+			all = append(all, LooseLine{l, other})
 		} else if l.Unidentified(suspense) {
-			all = append(all, looseLine{Line: l})
+			all = append(all, LooseLine{Line: l})
 		}
 	}
 	for _, a := range accounts.BankAccounts(s) {
@@ -56,7 +56,7 @@ func LooseLines(s *coop.State, limit int) (all []looseLine) {
 			add(l)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b looseLine) int { return int(a.Day - b.Day) })
+	slices.SortStableFunc(all, func(a, b LooseLine) int { return int(a.Day - b.Day) })
 	unpaired, paired := map[int64][]int{}, map[bank.Key]bool{}
 	for i, l := range all {
 		others := unpaired[-l.Amount]
@@ -70,5 +70,5 @@ func LooseLines(s *coop.State, limit int) (all []looseLine) {
 		paired[l.Key], paired[all[others[j]].Key] = true, true
 		unpaired[-l.Amount] = slices.Delete(others, j, j+1)
 	}
-	return slices.DeleteFunc(all, func(l looseLine) bool { return paired[l.Key] })
+	return slices.DeleteFunc(all, func(l LooseLine) bool { return paired[l.Key] })
 }

@@ -47,7 +47,7 @@ func (u Unpaid) PayableFrom() bank.Day {
 
 // AllUnpaid returns everything that is waiting for a bank line, oldest first.
 func AllUnpaid(s *coop.State) []Unpaid {
-	all := slices.Concat(UnpaiDOfSuppliers(s), UnpaidSales(s), unpaidOfPeople(s), AllUnpaidDues(s), UnpaidWages(s))
+	all := slices.Concat(UnpaidOfSuppliers(s), UnpaidSales(s), unpaidOfPeople(s), AllUnpaidDues(s), UnpaidWages(s))
 	for _, u := range UntransferredClaims(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
 		m, _ := s.People.Members.Get(u.Party)
@@ -67,8 +67,8 @@ func AllUnpaid(s *coop.State) []Unpaid {
 	return all
 }
 
-// UnpaiDOfSuppliers returns the open debts in the accounts of suppliers and customers.
-func UnpaiDOfSuppliers(s *coop.State) []Unpaid { return unpaidOfOwners(s, ledger.OwnerSupplier) }
+// UnpaidOfSuppliers returns the open debts in the accounts of suppliers and customers.
+func UnpaidOfSuppliers(s *coop.State) []Unpaid { return unpaidOfOwners(s, ledger.OwnerSupplier) }
 
 func unpaidOfOwners(s *coop.State, kind ledger.OwnerKind) (all []Unpaid) {
 	ordering := map[record.ID]bool{}

@@ -71,8 +71,9 @@ func charterNameField() command.Field {
 		})
 }
 
-// SeatsField returns the name of the field for the seats that a class elects, or that all members elect if it is "".
-func SeatsField(class string) string {
+// SeatsFieldName returns the name of the field for the seats that a class elects, or that all members elect if it is
+// "".
+func SeatsFieldName(class string) string {
 	if class == "" {
 		return "seats"
 	}
@@ -86,7 +87,7 @@ func charterSeatsField() command.Field {
 	f.Scan = scanSeats
 	f.Family = func(v *view.View) (more []command.FormField) {
 		for _, c := range v.Classes() {
-			name, label := SeatsField(c.Name), reason.New("form/board-class-seats", c.Name)
+			name, label := SeatsFieldName(c.Name), reason.New("form/board-class-seats", c.Name)
 			if !c.NoVote {
 				more = append(more,
 					command.FormField{Name: name, Input: command.InputNumber, Optional: true, Label: label})
@@ -110,7 +111,7 @@ func scanSeats(_ *command.Author, name, typed string, values command.Values) (st
 	return rest, nil
 }
 
-// readSeats reads "seats" and each "seats-CLASS". CLASS is a name, or as in [SeatsField].
+// readSeats reads "seats" and each "seats-CLASS". CLASS is a name, or as in [SeatsFieldName].
 func readSeats(a *command.Author, _ string, v command.Values, c *member.Charter) error {
 	for _, key := range slices.Sorted(maps.Keys(v)) {
 		field, class, _ := strings.Cut(key, "-")
@@ -122,7 +123,7 @@ func readSeats(a *command.Author, _ string, v command.Values, c *member.Charter)
 			return reason.New("board/seats", member.MaxBoardSeats)
 		}
 		for _, known := range a.Classes() {
-			if key == SeatsField(known.Name) || text.Same(class, known.Name) {
+			if key == SeatsFieldName(known.Name) || text.Same(class, known.Name) {
 				class = known.Name
 			}
 		}

@@ -99,8 +99,8 @@ func SubjectsOf(s *coop.State, id record.ID) []record.ID {
 	return slices.DeleteFunc(all, func(id record.ID) bool { return id == record.ID{} })
 }
 
-// Answered returns the ID of the comment that c replies to, which may have been erased.
-func Answered(v *view.View, c listing.Comment) (id record.ID, isReply bool) {
+// RepliedTo returns the ID of the comment that c replies to, which may have been erased.
+func RepliedTo(v *view.View, c listing.Comment) (id record.ID, isReply bool) {
 	if doc, _ := v.State.Documents.Get(c.About); doc.Schema != meeting.ReplySchema {
 		return id, false
 	}
@@ -139,7 +139,7 @@ func readDiscussion(r *view.Notifier, n view.Notification) {
 	}
 	subject := SubjectOf(r.State, c)
 	owned, known := ownsSubject(r.View, subject)
-	answered, isReply := Answered(r.View, c)
+	answered, isReply := RepliedTo(r.View, c)
 	parent, _ := r.State.Comments.Get(answered)
 	switch said := reason.New(view.CommentCode, n.By, subject); {
 	case !known:

@@ -122,7 +122,8 @@ func identifyMeeting(s *coop.State, id record.ID) view.Item {
 func comingMeetingDates(v *view.View) (all []view.UpcomingDate) {
 	for m := range v.State.Meetings.AllOpen() {
 		if m.Start > v.Now.UnixMilli()-meeting.UsualLength {
-			all = append(all, view.DateOf("meeting", m.Start, view.Item{Kind: "meeting", ID: m.ID, Title: m.Title}))
+			all = append(all,
+				view.NewUpcomingDate("meeting", m.Start, view.Item{Kind: "meeting", ID: m.ID, Title: m.Title}))
 		}
 	}
 	return all

@@ -41,7 +41,8 @@ var PollSubject = view.Subject{
 func comingPollDates(v *view.View) (all []view.UpcomingDate) {
 	for _, p := range AwaitingVote(v) {
 		if p.ClosesAt > v.Now.UnixMilli() {
-			all = append(all, view.DateOf("vote", p.ClosesAt, view.Item{Kind: "proposal", ID: p.ID, Title: p.Title}))
+			all = append(all,
+				view.NewUpcomingDate("vote", p.ClosesAt, view.Item{Kind: "proposal", ID: p.ID, Title: p.Title}))
 		}
 	}
 	return all

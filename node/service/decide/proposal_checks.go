@@ -31,13 +31,13 @@ func CheckEffectsApply(a *command.Author, effects []proposal.Effect) error {
 		case e.Kind == proposal.EffectMembers && !slices.ContainsFunc(e.Members, a.State.People.MustAgree):
 			return reason.New("effect/not-associates", why)
 		case removes(e) && a.State.People.IsTeller(e.Member):
-			return reason.New("effect/of-a-teller", why, tellers.ChangeTellers(a.View, e.Member))
+			return reason.New("effect/of-a-teller", why, tellers.ChangeAdvice(a.View, e.Member))
 		case e.Kind == proposal.EffectRecover && a.State.People.IsTeller(e.Member):
 			request, err := member.ParseJoinRequest(e.Body)
 			if err != nil {
 				return err
 			}
-			return reason.New("effect/of-a-teller", why, tellers.NewKeys(a.View, request))
+			return reason.New("effect/of-a-teller", why, tellers.RecoveryAdvice(a.View, request))
 		}
 		return why
 	}

@@ -40,8 +40,8 @@ func CheckSecretBallot(v *view.View, p proposal.Proposal, voter record.ID) error
 		v.State.Proposals.CheckSecretVoter(v.State.People, p.ID, v.Me, voter), CheckBallotOffered(v, p))
 }
 
-// Represented returns the voters whose proxy the user holds in p, unless they have voted themselves.
-func Represented(v *view.View, p proposal.Proposal) (grantors []record.ID) {
+// ProxyGrantors returns the voters whose proxy the user holds in p, unless they have voted themselves.
+func ProxyGrantors(v *view.View, p proposal.Proposal) (grantors []record.ID) {
 	s := v.State.Proposals
 	for _, g := range s.GrantsTo(v.Me.ID) {
 		_, voted := s.Voted(p.ID, g.Grantor)
@@ -104,7 +104,7 @@ func supportTasks(v *view.View) (list view.TaskList) {
 func secretProxyTasks(v *view.View) (list view.TaskList) {
 	s := v.State.Proposals
 	for _, p := range openSecretPolls(v) {
-		for _, grantor := range Represented(v, *p) {
+		for _, grantor := range ProxyGrantors(v, *p) {
 			_, cast := s.ProxyBallot(s.PollOf(p.ID), grantor, v.Me.ID)
 			if !cast && CheckSecretBallot(v, *p, grantor) == nil {
 				list.Add(view.Task{

@@ -50,7 +50,7 @@ func trusteesField() command.Field {
 	f.Syntax = []string{",NAME,NAME,NAME"}
 	f.Choices = trusteeChoices
 	f.Read = func(a *command.Author, v command.Values, e *proposal.Effect) (err error) {
-		e.Keys, err = tellers.Seats(a, v["seat"])
+		e.Keys, err = tellers.FindSeats(a, v["seat"])
 		if reason.Is(err, "teller/only-phone") || slices.ContainsFunc(e.Keys, a.Coop.IsPhone) {
 			return reason.New("trustees/phone")
 		}

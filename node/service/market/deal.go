@@ -41,7 +41,8 @@ func comingDealDates(v *view.View) (all []view.UpcomingDate) {
 	for x := range v.State.Deals.OpenOf(v.Me.ID, v.State.Deals.Next()) {
 		if x.Status == deal.Accepted && x.Until > v.Now.UnixMilli() {
 			all = append(all,
-				view.DateOf("booking", x.From, view.Item{Kind: "deal", ID: x.ID, Title: dealTitle(v.State, x)}))
+				view.NewUpcomingDate("booking", x.From,
+					view.Item{Kind: "deal", ID: x.ID, Title: dealTitle(v.State, x)}))
 		}
 	}
 	return all

@@ -102,5 +102,5 @@ func termsOf(l listing.Listing) (terms []string) {
 
 // isProgramTag reports whether a tag is one that Coop adds, which says nothing about a listing's subject.
 func isProgramTag(tag string) bool {
-	return listing.IsCopyTag(tag) || outside.IsTag(tag) || strings.HasPrefix(tag, view.ForPrefix)
+	return listing.IsCopyTag(tag) || outside.IsTag(tag) || strings.HasPrefix(tag, view.ListedForPrefix)
 }

@@ -26,8 +26,8 @@ const (
 	maxRecentDeals = 30
 )
 
-// Overdue reports whether a deal should have been completed, or a loan returned, by now.
-func Overdue(v *view.View, x deal.Deal) bool {
+// IsOverdue reports whether a deal should have been completed, or a loan returned, by now.
+func IsOverdue(v *view.View, x deal.Deal) bool {
 	accepted, ok := x.Step(deal.Event(deal.Accepted))
 	due := time.UnixMilli(accepted.Time).Add(dealOverdueAfter)
 	if x.Until != 0 {
@@ -89,11 +89,11 @@ func reminderFor(v *view.View, x deal.Deal) *reason.Reason {
 		return reason.New("task/deal-dispute", other, x.ID)
 	case provides && cancelAsked && x.Is(deal.Accepted, deal.Delivered):
 		return reason.New("task/deal-cancel", other, x.ID)
-	case Overdue(v, x) && x.Loan && provides:
+	case IsOverdue(v, x) && x.Loan && provides:
 		return reason.New("task/loan-out", other, x.ID)
-	case Overdue(v, x) && x.Loan:
+	case IsOverdue(v, x) && x.Loan:
 		return reason.New("task/loan-return", other, x.ID)
-	case Overdue(v, x):
+	case IsOverdue(v, x):
 		return reason.New("task/deal-overdue", other, x.ID)
 	case provides && x.Status == deal.Accepted && !v.Now.Before(time.UnixMilli(x.From)):
 		return reason.New("task/deal-deliver", other, x.ID)

@@ -62,7 +62,7 @@ func DealWarnings(v *view.View, x deal.Deal) (all []*reason.Reason) {
 	if clash := clash(v, x); clash != nil {
 		all = append(all, clash)
 	}
-	if slip := payments.SlipFor(v, x); slip != nil {
+	if slip := payments.SlipDoubtOfDeal(v, x); slip != nil {
 		all = append(all, slip)
 	}
 	needed := StillNeeded(v, x)

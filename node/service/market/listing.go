@@ -18,12 +18,12 @@ import (
 	"coop/node/view"
 )
 
-// TaskSettle asks the user to resolve conflicting edits of a listing.
-const TaskSettle view.TaskKind = "settle"
+// TaskSettleListing asks the user to resolve conflicting edits of a listing.
+const TaskSettleListing view.TaskKind = "settle"
 
 // ListingSubject is the [view.Subject] of listings and comments.
 var ListingSubject = view.Subject{
-	Tasks:          []view.TaskSource{{Kind: TaskSettle, Find: settleTasks}},
+	Tasks:          []view.TaskSource{{Kind: TaskSettleListing, Find: settleTasks}},
 	Kinds:          []view.ItemKind{{Name: "listing", Reminders: reminder.Deals}},
 	DescribeRecord: describeDocument,
 	NotifyOfOthers: notifyOfDocument,

@@ -16,9 +16,9 @@ import (
 	"coop/node/view"
 )
 
-// Listing holds the fields of an offer or a need. Fields that are omitted stay
+// ListingFields holds the fields of an offer or a need. Fields that are omitted stay
 // unchanged.
-type Listing struct {
+type ListingFields struct {
 	Kind     *string   `json:"kind,omitempty"` // offer or need
 	Title    *string   `json:"title,omitempty"`
 	Text     *string   `json:"text,omitempty"`
@@ -36,7 +36,7 @@ type Listing struct {
 }
 
 // applyTo returns d with the fields that l gives.
-func (l Listing) applyTo(d listing.Draft) listing.Draft {
+func (l ListingFields) applyTo(d listing.Draft) listing.Draft {
 	command.SetIfGiven(&d.Title, l.Title)
 	command.SetIfGiven(&d.Text, l.Text)
 	command.SetIfGiven(&d.Category, l.Category)
@@ -55,14 +55,14 @@ func (l Listing) applyTo(d listing.Draft) listing.Draft {
 
 // hasField reports whether l gives the document field of that name. It relies on the
 // struct's fields having the same names as the document's.
-func (l Listing) hasField(field string) bool {
+func (l ListingFields) hasField(field string) bool {
 	v := reflect.ValueOf(l).FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, field) })
 	return v.IsValid() && !v.IsNil()
 }
 
 // AddListing publishes an offer or a need.
 type AddListing struct {
-	Listing
+	ListingFields
 	For string `json:"for,omitempty"` // a member without a device whom the user helps, and who is to pay or be paid
 
 	Shared *bool `json:"shared,omitempty"` // whether the other co-ops of the network see it
@@ -142,7 +142,7 @@ func checkExpiry(a *command.Author, is, was listing.Draft) error {
 // someone whom the user helps, is replaced by a copy, as it is on closing and reopening.
 type EditListing struct {
 	ID string `json:"id"`
-	Listing
+	ListingFields
 	// the id of an edit. If set, the listing is restored to its state at that edit, except for its
 	// photos, expiry and status, and other fields of this command are ignored
 	Restore string `json:"restore,omitempty"`
@@ -160,9 +160,9 @@ type EditListing struct {
 // revise returns l with the command's changes. It leaves in cmd only the fields that the user changed.
 func (cmd *EditListing) revise(a *command.Author, l listing.Listing) (d listing.Draft, err error) {
 	if cmd.Restore != "" {
-		cmd.Listing, err = listingAt(a, l.ID, cmd.Restore, cmd.Base, cmd.Keep)
+		cmd.ListingFields, err = listingAt(a, l.ID, cmd.Restore, cmd.Base, cmd.Keep)
 	} else if len(cmd.Base) > 0 {
-		cmd.Listing, err = keepChangedFields(a, l, cmd.Listing, cmd.Base)
+		cmd.ListingFields, err = keepChangedFields(a, l, cmd.ListingFields, cmd.Base)
 	}
 	if err != nil {
 		return d, err
@@ -223,7 +223,9 @@ func (cmd EditListing) Records(a *command.Author) ([]command.Unsigned, error) {
 
 // listingAt returns a listing's fields at the given edit, without the expiry and
 // photos, which mattered only at that time.
-func listingAt(a *command.Author, id record.ID, edit string, base []record.ID, keep []int) (l Listing, err error) {
+func listingAt(
+	a *command.Author, id record.ID, edit string, base []record.ID, keep []int,
+) (l ListingFields, err error) {
 	library := a.Coop.Library()
 	if len(base) > 0 && !slices.Equal(record.SortIDs(slices.Clone(base)), library.Version(id)) {
 		return l, reason.New("document/changed-meanwhile")
@@ -243,7 +245,9 @@ func listingAt(a *command.Author, id record.ID, edit string, base []record.ID, k
 
 // keepChangedFields drops from says the fields that equal their value in the version
 // saw. It refuses a field that someone else has since changed to a different value.
-func keepChangedFields(a *command.Author, l listing.Listing, says Listing, saw []record.ID) (Listing, error) {
+func keepChangedFields(
+	a *command.Author, l listing.Listing, says ListingFields, saw []record.ID,
+) (ListingFields, error) {
 	if says.Price != nil {
 		price, err := readPrice(a, *says.Price)
 		if err != nil {
@@ -271,7 +275,7 @@ func keepChangedFields(a *command.Author, l listing.Listing, says Listing, saw [
 	return says, err
 }
 
-// sameField reports whether two fields of a [Listing] are equal. Nil and empty slices
+// sameField reports whether two fields of a [ListingFields] are equal. Nil and empty slices
 // are equal.
 func sameField(a, b reflect.Value) bool {
 	a, b = a.Elem(), b.Elem()
@@ -279,10 +283,10 @@ func sameField(a, b reflect.Value) bool {
 }
 
 // listingInVersion returns all fields of a listing in the given version.
-func listingInVersion(a *command.Author, id record.ID, version []record.ID) (Listing, error) {
+func listingInVersion(a *command.Author, id record.ID, version []record.ID) (ListingFields, error) {
 	v, err := a.Coop.Library().ValueAt(id, version)
 	if err != nil {
-		return Listing{}, err
+		return ListingFields{}, err
 	}
 	text, err := a.Coop.Library().Passages(id, version, "text")
 	d := listing.FromValue(id, v).Draft()
@@ -291,7 +295,7 @@ func listingInVersion(a *command.Author, id record.ID, version []record.ID) (Lis
 	for _, p := range d.Photos {
 		photos = append(photos, p.String())
 	}
-	return Listing{Kind: (*string)(&d.Kind), Title: &d.Title, Text: &says, Category: &d.Category, Tags: &d.Tags,
+	return ListingFields{Kind: (*string)(&d.Kind), Title: &d.Title, Text: &says, Category: &d.Category, Tags: &d.Tags,
 		Price: &d.Price, Quantity: &d.Quantity, Place: &d.Place, Code: &d.Code, List: &d.List, Expires: &d.Expires,
 		Photos: &photos}, err
 }

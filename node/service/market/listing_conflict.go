@@ -11,21 +11,21 @@ import (
 	"coop/node/view"
 )
 
-// Unsettled is an active listing of the user's with conflicting edits from two of their devices. It shows one of the
-// versions until the user chooses.
-type Unsettled struct {
+// UnsettledListing is an active listing of the user's with conflicting edits from two of their devices. It shows one of
+// the versions until the user chooses.
+type UnsettledListing struct {
 	listing.Listing
 	Last history.Ref // the conflicting edit that arrived last
 }
 
 // UnsettledListings returns the user's listings with conflicting edits, latest first.
-func UnsettledListings(v *view.View) []Unsettled {
+func UnsettledListings(v *view.View) []UnsettledListing {
 	v = v.Own()
-	find := func() []Unsettled { return findUnsettled(v) }
+	find := func() []UnsettledListing { return findUnsettled(v) }
 	return slices.Clone(view.Derive(v, "unsettled listings", v.Coop.Changed(), find))
 }
 
-func findUnsettled(v *view.View) (all []Unsettled) {
+func findUnsettled(v *view.View) (all []UnsettledListing) {
 	library := v.Coop.Library()
 	for _, id := range library.AllBranched() {
 		l, isListing := v.State.Listings.Get(id)
@@ -34,10 +34,10 @@ func findUnsettled(v *view.View) (all []Unsettled) {
 			continue
 		}
 		if edits := conflictingEdits(library, l); len(edits) > 0 {
-			all = append(all, Unsettled{l, slices.Max(edits)})
+			all = append(all, UnsettledListing{l, slices.Max(edits)})
 		}
 	}
-	slices.SortFunc(all, func(a, b Unsettled) int { return int(b.Last) - int(a.Last) })
+	slices.SortFunc(all, func(a, b UnsettledListing) int { return int(b.Last) - int(a.Last) })
 	return all
 }
 

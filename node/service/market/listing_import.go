@@ -14,9 +14,9 @@ import (
 	"coop/node/view"
 )
 
-// Import creates listings from a CSV file or a workbook, either all of them or none. A row
+// ImportListings creates listings from a CSV file or a workbook, either all of them or none. A row
 // that matches a listing in the same price list updates that listing instead.
-type Import struct {
+type ImportListings struct {
 	File []byte `json:"file"`
 	Unit string `json:"unit,omitempty"` // the unit of prices that name none
 	// "point" or "comma"; empty detects it from the file
@@ -39,8 +39,8 @@ type Import struct {
 	TrustCodes bool `json:"trust_codes,omitempty"`
 }
 
-// Imported summarizes what an import does or would do.
-type Imported struct {
+// ImportSummary summarizes what an import does or would do.
+type ImportSummary struct {
 	Table                    listing.Table
 	New, Changed, Same, Gone []string         // the titles of the listings in each category
 	Twice                    []*reason.Reason // a warning for each duplicate row
@@ -63,14 +63,14 @@ type ImportChange struct {
 	Large bool `json:"large,omitempty"`
 }
 
-func (cmd Import) Records(a *command.Author) ([]command.Unsigned, error) {
+func (cmd ImportListings) Records(a *command.Author) ([]command.Unsigned, error) {
 	all, _, err := cmd.Plan(a)
 	return all, err
 }
 
 // Plan returns the records of the import and its summary. If rows cannot be parsed,
 // the summary's table holds their errors.
-func (cmd Import) Plan(a *command.Author) (all []command.Unsigned, out Imported, err error) {
+func (cmd ImportListings) Plan(a *command.Author) (all []command.Unsigned, out ImportSummary, err error) {
 	list, err := pricelist.Read(cmd.File, view.Units(a.State), pricelist.Options{
 		Encoding: cmd.Encoding, Sheet: cmd.Sheet, HeaderRow: cmd.HeaderRow, Roles: cmd.Roles, Columns: cmd.Columns,
 		Decimals: cmd.Decimals, Unit: cmd.Unit, List: cmd.List,
@@ -105,7 +105,7 @@ func (cmd Import) Plan(a *command.Author) (all []command.Unsigned, out Imported,
 // importRow appends to all the record that updates l from the row, if one is needed,
 // or that creates a listing if l is nil.
 func importRow(
-	a *command.Author, row listing.Row, l *listing.Listing, all []command.Unsigned, out *Imported,
+	a *command.Author, row listing.Row, l *listing.Listing, all []command.Unsigned, out *ImportSummary,
 ) ([]command.Unsigned, error) {
 	if l == nil {
 		made, err := CreateListing(a, row.Draft)
@@ -153,7 +153,7 @@ func dropDuplicateRows(rows []listing.Row) (out []listing.Row, twice []*reason.R
 }
 
 // countUnits fills in Units and Foreign.
-func (out *Imported) countUnits(s *coop.State) {
+func (out *ImportSummary) countUnits(s *coop.State) {
 	out.Units = map[string]int{}
 	for _, row := range out.Table.Rows {
 		if p, err := listing.ParsePrice(row.Price, ""); err == nil && p.Unit != "" {
@@ -171,7 +171,7 @@ func (out *Imported) countUnits(s *coop.State) {
 // BringListings creates each listing unless this member already has an identical one,
 // open or closed. Repeating the command is therefore safe.
 type BringListings struct {
-	Listings []Listing `json:"listings"`
+	Listings []ListingFields `json:"listings"`
 }
 
 func (cmd BringListings) Records(a *command.Author) (all []command.Unsigned, err error) {

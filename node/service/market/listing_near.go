@@ -10,9 +10,9 @@ import (
 	"coop/node/view"
 )
 
-// Near suggests a spelling for a search that found nothing. For each search word it keeps the closest word in the
-// texts passed to [Near.Read].
-type Near struct {
+// Speller suggests a spelling for a search that found nothing. For each search word it keeps the closest word in the
+// texts passed to [Speller.Read].
+type Speller struct {
 	typed    []string        // the search words, without case and accents
 	best     []string        // the closest word so far, initially the typed one
 	distance []int           // its edit distance, initially one more than is allowed
@@ -23,9 +23,9 @@ type Near struct {
 // read.
 const maxSearchWords = 8
 
-// NewNear returns a Near for a search.
-func NewNear(search string) *Near {
-	n, words := &Near{read: map[string]bool{}}, splitWords(search)
+// NewSpeller returns a Near for a search.
+func NewSpeller(search string) *Speller {
+	n, words := &Speller{read: map[string]bool{}}, splitWords(search)
 	if len(words) > maxSearchWords {
 		return n
 	}
@@ -38,7 +38,7 @@ func NewNear(search string) *Near {
 }
 
 // Read compares the words of texts with the search. Words that it has seen before are skipped.
-func (n *Near) Read(texts ...string) {
+func (n *Speller) Read(texts ...string) {
 	if len(n.typed) == 0 {
 		return
 	}
@@ -53,7 +53,7 @@ func (n *Near) Read(texts ...string) {
 	}
 }
 
-func (n *Near) compare(word, folded string) {
+func (n *Speller) compare(word, folded string) {
 	for i, typed := range n.typed {
 		switch longer := len(folded) - len(typed); {
 		case strings.Contains(folded, typed): // the search already matches this word
@@ -67,7 +67,7 @@ func (n *Near) compare(word, folded string) {
 }
 
 // Words returns the corrected search, or "" if no word has a closer match.
-func (n *Near) Words() string {
+func (n *Speller) Words() string {
 	for i, word := range n.best {
 		if listing.Fold(word) != n.typed[i] {
 			return strings.Join(n.best, " ")

@@ -28,8 +28,8 @@ type Message struct {
 	sentFor record.ID // see [sentFor]
 }
 
-// inbox caches the user's messages, without their texts. All its lists are newest first.
-type inbox struct {
+// Inbox caches the user's messages, without their texts. All its lists are newest first.
+type Inbox struct {
 	accounts    []record.ID // see [findMessages]
 	all         []*Message
 	people      []record.ID
@@ -37,11 +37,11 @@ type inbox struct {
 }
 
 // InboxOf returns the index of the user's own messages. It is cached and must not be modified.
-func InboxOf(v *view.View) *inbox {
+func InboxOf(v *view.View) *Inbox {
 	v = v.Own()
 	s := v.State
 	if s.Sealed.Len() == 0 || v.Cache == nil {
-		return &inbox{}
+		return &Inbox{}
 	}
 	accounts := s.People.HelpedBy(v.Me)
 	if v.Me.Holds(member.Treasurer) || v.Me.Holds(member.Auditor) {
@@ -54,7 +54,7 @@ func InboxOf(v *view.View) *inbox {
 	}
 	sizes := [...]int{s.Sealed.Len(), s.Erased.Len(), s.Erasures.Len(), s.People.Register.Len(), s.People.Persons.Len()}
 	now := version{sizes, v.Me.Root, string(record.Marshal(accounts))}
-	return view.Derive(v, "inbox", now, func() *inbox { return scanMessages(v, accounts) })
+	return view.Derive(v, "inbox", now, func() *Inbox { return scanMessages(v, accounts) })
 }
 
 // findMessages returns the messages that name the user or any root key which they have had, and those that they read
@@ -93,8 +93,8 @@ func isSlipNote(v *view.View, t sealed.Text, ref history.Ref) bool {
 }
 
 // scanMessages arranges the result of [findMessages].
-func scanMessages(v *view.View, accounts []record.ID) *inbox {
-	in := &inbox{accounts: accounts, with: map[record.ID][]*Message{}, About: map[record.ID][]*Message{}}
+func scanMessages(v *view.View, accounts []record.ID) *Inbox {
+	in := &Inbox{accounts: accounts, with: map[record.ID][]*Message{}, About: map[record.ID][]*Message{}}
 	h, refs := v.Coop.History(), findMessages(v, accounts)
 	slices.SortStableFunc(refs, func(a, b history.Ref) int { return int(h.At(b).Depth) - int(h.At(a).Depth) })
 	came, _ := h.IntroducedBy(v.Device)

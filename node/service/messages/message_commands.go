@@ -23,15 +23,15 @@ type SendMessage struct {
 
 func (cmd SendMessage) Records(a *command.Author) ([]command.Unsigned, error) {
 	to, nobody := view.FindRecipient(a.State, cmd.To)
-	about, err := FindMessageSubject(a.State, cmd.About)
+	about, err := FindAbout(a.State, cmd.About)
 	if err := cmp.Or(nobody, err); err != nil {
 		return nil, err
 	}
 	return sealMessage(a, to, about, a.State.TradeParties(about), cmd.Text)
 }
 
-// FindMessageSubject returns the listing, deal or payment that has an ID prefix, or zero if typed is empty.
-func FindMessageSubject(s *coop.State, typed string) (record.ID, error) {
+// FindAbout returns the listing, deal or payment that has an ID prefix, or zero if typed is empty.
+func FindAbout(s *coop.State, typed string) (record.ID, error) {
 	if typed == "" {
 		return record.ID{}, nil
 	}
@@ -51,14 +51,14 @@ func FindMessageSubject(s *coop.State, typed string) (record.ID, error) {
 func sealMessage(
 	a *command.Author, to, about record.ID, parties []record.ID, typed string,
 ) ([]command.Unsigned, error) {
-	readers, err := MessageReaders(a.View, to, parties)
+	readers, err := Readers(a.View, to, parties)
 	if err != nil {
 		return nil, err
 	}
 	if typed = strings.TrimSpace(text.Lines(typed)); typed == "" {
 		return nil, reason.New("message/empty")
 	}
-	roles := MessageRoles(a.View, to, parties)
+	roles := Roles(a.View, to, parties)
 	return a.Seal(sealed.Address{Purpose: sealed.Message, To: to, About: about, People: readers, Roles: roles}, typed)
 }
 

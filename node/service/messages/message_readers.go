@@ -10,9 +10,9 @@ import (
 	"coop/node/view"
 )
 
-// MessageReaders returns who would read a message to a person, apart from the user. If it is about a trade of theirs
+// Readers returns who would read a message to a person, apart from the user. If it is about a trade of theirs
 // with an account that the user uses, parties are the trade's accounts, and their helpers read it too.
-func MessageReaders(v *view.View, to record.ID, parties []record.ID) ([]record.ID, error) {
+func Readers(v *view.View, to record.ID, parties []record.ID) ([]record.ID, error) {
 	people, me := v.State.People, v.Own().Me.ID
 	cannotRead := func(id record.ID) bool { m, _ := people.Members.Get(id); return !seal.CanRead(m) }
 	readers := []record.ID{to}
@@ -39,9 +39,9 @@ func MessageReaders(v *view.View, to record.ID, parties []record.ID) ([]record.I
 	return record.SortIDs(readers), nil
 }
 
-// MessageRoles returns the roles through which a message follows the members without a device whom it is for. The
-// arguments are those of [MessageReaders].
-func MessageRoles(v *view.View, to record.ID, parties []record.ID) (roles []sealed.Role) {
+// Roles returns the roles through which a message follows the members without a device whom it is for. The
+// arguments are those of [Readers].
+func Roles(v *view.View, to record.ID, parties []record.ID) (roles []sealed.Role) {
 	if !slices.Contains(parties, to) || !actsForAny(v, v.Own().Me.ID, parties) {
 		parties = []record.ID{to}
 		if account := repliesFor(v, to); account != (record.ID{}) {

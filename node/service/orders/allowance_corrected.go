@@ -47,7 +47,7 @@ func TakenBack(s *coop.State, c allowance.Cost) int64 {
 			borne -= earlier.Amount
 		}
 	}
-	return c.Amount - debts.Within(borne, c.Amount)
+	return c.Amount - debts.Clamp(borne, c.Amount)
 }
 
 // borneCost returns what the cause of c costs the co-op now with that payee. The result is false unless c is part of a

@@ -75,7 +75,7 @@ func comingOrderDates(v *view.View) (all []view.UpcomingDate) {
 		if date.Pickup {
 			what = "pickup"
 		}
-		all = append(all, view.DateOf(what, date.At.UnixMilli(),
+		all = append(all, view.NewUpcomingDate(what, date.At.UnixMilli(),
 			view.Item{Kind: "order", ID: date.Order.ID, Title: date.Order.Title}))
 	}
 	return all

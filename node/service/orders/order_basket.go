@@ -109,8 +109,8 @@ func GoodsPaidFor(v *view.View, p ledger.Payment) (names []string) {
 	return names
 }
 
-// MaxApartSaves is how many of each device's latest records are loaded to find concurrent saves of a basket.
-const MaxApartSaves = 300
+// MaxConcurrentSaves is how many of each device's latest records are loaded to find concurrent saves of a basket.
+const MaxConcurrentSaves = 300
 
 // LastBasketSave returns the latest record with which this device changed the basket of [view.View.Me] in an order, or
 // zero if there is none.
@@ -129,7 +129,7 @@ func LastBasketSave(v *view.View, id record.ID) record.ID {
 			return at.ID
 		}
 		loaded++
-		if loaded == MaxApartSaves {
+		if loaded == MaxConcurrentSaves {
 			break
 		}
 	}

@@ -40,7 +40,7 @@ func (cmd OpenOrder) Records(a *command.Author) ([]command.Unsigned, error) {
 }
 
 // Plan returns the records that open the orders, and their summary.
-func (cmd OpenOrder) Plan(a *command.Author) (all []command.Unsigned, out Stocking, err error) {
+func (cmd OpenOrder) Plan(a *command.Author) (all []command.Unsigned, out CatalogueReport, err error) {
 	if err := checkBuyer(a); err != nil {
 		return nil, out, err
 	}

@@ -25,8 +25,8 @@ func (cmd AddSupplier) Records(a *command.Author) ([]command.Unsigned, error) {
 	return command.FieldRecord(order.KindSupplier, order.SupplierBody{Name: text.Line(cmd.Name), Unit: u.Code}), err
 }
 
-// Stocking summarizes what a command does to catalogues, and which orders it opens.
-type Stocking struct {
+// CatalogueReport summarizes what a command does to catalogues, and which orders it opens.
+type CatalogueReport struct {
 	Catalogues []CatalogueChange
 	Orders     []order.OpenBody    // each with all its articles
 	Notes      []*reason.Reason    // what was guessed or skipped in reading the file
@@ -70,7 +70,7 @@ func (cmd ImportCatalogue) Records(a *command.Author) ([]command.Unsigned, error
 }
 
 // Plan returns the records of the import and its summary.
-func (cmd ImportCatalogue) Plan(a *command.Author) (all []command.Unsigned, out Stocking, err error) {
+func (cmd ImportCatalogue) Plan(a *command.Author) (all []command.Unsigned, out CatalogueReport, err error) {
 	if err := checkBuyer(a); err != nil {
 		return nil, out, err
 	}

@@ -66,7 +66,7 @@ func defaultPriceUnit(s *coop.State, supplier string) string {
 // read returns the articles of the file by supplier, and notes on what was skipped or guessed. It checks that the
 // catalogues have room for them besides what they hold.
 func (f SupplierFile) read(v *view.View) (lists []supplierList, notes []*reason.Reason, err error) {
-	var report Stocking
+	var report CatalogueReport
 	if lists, err = f.readLists(v.State, v.Now, &report); err != nil {
 		return nil, nil, err
 	}
@@ -81,7 +81,9 @@ func (f SupplierFile) read(v *view.View) (lists []supplierList, notes []*reason.
 }
 
 // readLists returns the articles of the file by supplier. It sets the file and the notes of the report.
-func (f SupplierFile) readLists(s *coop.State, now time.Time, report *Stocking) (lists []supplierList, err error) {
+func (f SupplierFile) readLists(
+	s *coop.State, now time.Time, report *CatalogueReport,
+) (lists []supplierList, err error) {
 	if f.Unit = cmp.Or(f.Unit, defaultPriceUnit(s, f.Supplier)); f.Unit != "" {
 		f.Unit = cmp.Or(view.UnitCalled(s, f.Unit), f.Unit)
 	}
@@ -172,7 +174,9 @@ func (f SupplierFile) entriesBySupplier(
 
 // readList returns the articles of one supplier, without those that repeat an earlier one. The first entry of a new
 // supplier sets its unit.
-func readList(s *coop.State, name string, entries []pricelist.Entry, report *Stocking) (list supplierList, err error) {
+func readList(
+	s *coop.State, name string, entries []pricelist.Entry, report *CatalogueReport,
+) (list supplierList, err error) {
 	supplier := &list.supplier
 	if name != "" {
 		id := order.SupplierID(s.People.Coop, name)

@@ -19,8 +19,8 @@ const (
 // maxCodeLen bounds the text of a code, in bytes.
 const maxCodeLen = 512
 
-// Code is the content of a QR code on a screen or a shelf. It is unsigned, so it may only fill in a form.
-type Code struct {
+// QRCode is the content of a QR code on a screen or a shelf. It is unsigned, so it may only fill in a form.
+type QRCode struct {
 	Item string // the code of an item on the shelf; if it is set, the other fields are not
 
 	Payee  record.ID
@@ -30,7 +30,7 @@ type Code struct {
 }
 
 // Text returns the code as it is drawn. It ignores case, so that a QR code can use its denser mode.
-func (c Code) Text(s *coop.State) string {
+func (c QRCode) Text(s *coop.State) string {
 	if c.Item != "" {
 		return strings.ToUpper(takePrefix+":"+s.People.Coop.String()+":") + c.Item
 	}
@@ -45,8 +45,8 @@ func (c Code) Text(s *coop.State) string {
 	return strings.ToUpper(strings.Join(parts, ":"))
 }
 
-// ReadCode parses the text of a code, and checks that it belongs to this co-op.
-func ReadCode(s *coop.State, typed string) (c Code, err error) {
+// ReadQRCode parses the text of a code, and checks that it belongs to this co-op.
+func ReadQRCode(s *coop.State, typed string) (c QRCode, err error) {
 	prefix, rest, _ := strings.Cut(strings.TrimSpace(typed), ":")
 	coopID, rest, _ := strings.Cut(rest, ":")
 	isTake := strings.EqualFold(prefix, takePrefix)
@@ -57,7 +57,7 @@ func ReadCode(s *coop.State, typed string) (c Code, err error) {
 		return c, reason.New("code/other-coop")
 	case isTake:
 		item, err := findItem(s, rest)
-		return Code{Item: item.Code}, err
+		return QRCode{Item: item.Code}, err
 	}
 	parts := strings.Split(strings.ToLower(rest), ":")
 	if len(parts) != 4 {
@@ -72,7 +72,7 @@ func ReadCode(s *coop.State, typed string) (c Code, err error) {
 		c.For, err = record.ParseID(parts[3])
 	}
 	if err != nil || !known {
-		return Code{}, reason.New("code/unknown")
+		return QRCode{}, reason.New("code/unknown")
 	}
 	_, err = view.FindAccount(s, c.Payee.String())
 	return c, err

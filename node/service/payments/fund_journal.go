@@ -94,7 +94,7 @@ func (cmd ProposeJournal) Doubts(v *view.View) []*reason.Reason {
 func checkOfflineDebits(a *command.Author, j fund.Journal) error {
 	for _, c := range j.Changes() {
 		if c.Account.Owner == a.Me.ID && c.Amount < 0 {
-			if err := Offline(a.View, c.Account.Unit, -c.Amount); err != nil {
+			if err := OfflineLimitError(a.View, c.Account.Unit, -c.Amount); err != nil {
 				return err
 			}
 		}

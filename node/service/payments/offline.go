@@ -12,10 +12,10 @@ import (
 	"coop/node/view"
 )
 
-// Offline returns an error if a payment would exceed the offline limit of the bylaws. The limit applies only while too
-// few tellers are reachable.
-func Offline(v *view.View, unit string, amount int64) error {
-	lack := peers.OutOfReach(peers.Answering(v))
+// OfflineLimitError returns an error if a payment would exceed the offline limit of the bylaws. The limit applies only
+// while too few tellers are reachable.
+func OfflineLimitError(v *view.View, unit string, amount int64) error {
+	lack := peers.OutOfReach(peers.WithoutSilent(v))
 	if lack == nil {
 		return nil
 	}
@@ -31,7 +31,7 @@ func CheckOffline(a *command.Author, unit string, amount int64) error {
 	if amount <= 0 {
 		return nil
 	}
-	return Offline(a.View, unit, amount)
+	return OfflineLimitError(a.View, unit, amount)
 }
 
 // CanPay returns how much an account's owner can pay now, in minor units. For the user it also applies the offline
@@ -41,7 +41,7 @@ func CanPay(v *view.View, k ledger.AccountKey) int64 {
 		return 0
 	}
 	most := v.State.Ledger.Available(v.State.People, k)
-	if k.Owner == v.Me.ID && !peers.Reachable(v) {
+	if k.Owner == v.Me.ID && !peers.TellersReachable(v) {
 		most = min(most, ledger.OfflineLeft(v.State.People, k.Unit, unconfirmedSpending(v.State, k.Owner, k.Unit)))
 	}
 	return max(most, 0) // the debt may exceed the credit limit

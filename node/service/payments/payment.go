@@ -17,13 +17,13 @@ import (
 	"coop/node/view"
 )
 
-// TaskConfirm asks the user to answer a payment or a payment request.
-const TaskConfirm view.TaskKind = "confirm"
+// TaskAnswerPayment asks the user to answer a payment or a payment request.
+const TaskAnswerPayment view.TaskKind = "confirm"
 
 // PaymentSubject is the [view.Subject] of payments and payment requests.
 var PaymentSubject = view.Subject{
 	Tasks: []view.TaskSource{
-		{Kind: TaskConfirm, Find: confirmTasks, BeforeUpgrade: true, ForAccount: true, Awaited: true},
+		{Kind: TaskAnswerPayment, Find: confirmTasks, BeforeUpgrade: true, ForAccount: true, Awaited: true},
 	},
 	Kinds:          []view.ItemKind{{Name: "payment", Reminders: reminder.Money}},
 	DescribeRecord: describeMoney,

@@ -70,7 +70,7 @@ func (cmd Pay) Records(a *command.Author) ([]command.Unsigned, error) {
 	if err == nil {
 		p.amount = fitLimits(&a.State.Acts, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount})
 		cost := costOf(a, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount})
-		err = Offline(a.View, p.unit, cost)
+		err = OfflineLimitError(a.View, p.unit, cost)
 	}
 	if err != nil {
 		return nil, err
@@ -152,7 +152,7 @@ func (cmd Accept) Records(a *command.Author) ([]command.Unsigned, error) {
 	if people := a.State.People; p.From != a.Me.ID && p.To != a.Me.ID && !people.Independent(a.Me.ID, p.To) {
 		return nil, reason.New("helper/not-independent", p.To)
 	}
-	if err := Offline(a.View, p.Unit, costOf(a, p)); err != nil {
+	if err := OfflineLimitError(a.View, p.Unit, costOf(a, p)); err != nil {
 		return nil, err
 	}
 	return a.AnswerTo(p, ledger.KindTransfer, ledger.TransferBody{
@@ -231,7 +231,7 @@ func (cmd Reverse) Records(a *command.Author) ([]command.Unsigned, error) {
 			Day: day, From: p.To, To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(cmd.Note), Reverses: p.ID,
 		}), nil
 	}
-	if err := Offline(a.View, p.Unit, back); err != nil {
+	if err := OfflineLimitError(a.View, p.Unit, back); err != nil {
 		return nil, err
 	}
 	return command.SingleRecord(ledger.KindTransfer, ledger.TransferBody{

@@ -71,7 +71,7 @@ func (cmd Pay) toAddress(a *command.Author) ([]command.Unsigned, error) {
 	p, err := readAddressed(a, cmd.Who, cmd.Amount, cmd.Unit)
 	if err == nil {
 		cost := costOf(a, ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount})
-		err = Offline(a.View, p.unit, cost)
+		err = OfflineLimitError(a.View, p.unit, cost)
 	}
 	switch {
 	case err != nil:

@@ -123,8 +123,8 @@ func doubtRequest(v *view.View, p ledger.Payment) *reason.Reason {
 	return nil
 }
 
-// SlipFor says that a slip may have paid for an unfinished deal, or returns nil.
-func SlipFor(v *view.View, x deal.Deal) *reason.Reason {
+// SlipDoubtOfDeal says that a slip may have paid for an unfinished deal, or returns nil.
+func SlipDoubtOfDeal(v *view.View, x deal.Deal) *reason.Reason {
 	if x.Reserved == 0 {
 		return nil
 	}

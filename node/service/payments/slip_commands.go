@@ -299,7 +299,7 @@ func checkOfflineTogether(a *command.Author, payments []ledger.Payment) error {
 	}
 	for _, k := range slices.SortedFunc(maps.Keys(sums), ledger.AccountKey.Compare) {
 		payer, _ := a.OnBehalfOf(k.Owner.String()) // a second signer's own limit applies, as in [Accept]
-		if err := Offline(payer, k.Unit, sums[k]); err != nil {
+		if err := OfflineLimitError(payer, k.Unit, sums[k]); err != nil {
 			return err
 		}
 	}

@@ -117,7 +117,7 @@ func (l PayList) Deduct(slip wage.Slip) wage.Slip {
 			advance -= max(0, is.Advance-was.Advance)
 		}
 	}
-	slip.Advance = debts.Within(advance, slip.Net)
+	slip.Advance = debts.Clamp(advance, slip.Net)
 	return slip
 }
 
@@ -127,7 +127,7 @@ func (l PayList) EarlierCost(slip wage.Slip, gained []hours.Item) int64 {
 		func(item hours.Item) bool { return item.Day > l.Before })
 	earned := l.workFor(slip.Worker, items).Earned - l.workFor(slip.Worker, nil).Earned
 	if slip.Back != 0 {
-		earned += debts.Within(l.earlierBack()[slip.Worker], slip.Back)
+		earned += debts.Clamp(l.earlierBack()[slip.Worker], slip.Back)
 	}
 	earned = min(earned, slip.Gross)
 	contributions, _ := arith.MulDiv(slip.Employer, max(earned, 0), slip.Gross, arith.HalfUp)

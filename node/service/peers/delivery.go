@@ -43,7 +43,7 @@ func DeliveryOf(v *view.View, ref history.Ref) Delivery {
 	switch {
 	case int(at.Seq) <= held[at.Device]:
 		return DeliveryReached
-	case Solitary(v):
+	case IsOnlyUser(v):
 		return DeliverySaved
 	case slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return IsOtherPerson(v, p) }):
 		return DeliverySending
@@ -72,8 +72,8 @@ func countHeld(v *view.View, device record.Key, except []record.Key) (held int) 
 	return held
 }
 
-// Solitary reports whether nobody but the user has an authorized device.
-func Solitary(v *view.View) bool {
+// IsOnlyUser reports whether nobody but the user has an authorized device.
+func IsOnlyUser(v *view.View) bool {
 	people, me := v.State.People, v.Own().Me.ID
 	return view.Derive(v, "solitary", [...]any{v.Coop.Changed(), me}, func() bool {
 		for key, device := range people.Devices.All() {
@@ -94,17 +94,17 @@ func Holds(v *view.View, device record.Key, ref history.Ref) bool {
 }
 
 const (
-	maxKept        = 99          // bounds the result of [Kept]
+	maxKept        = 99          // bounds the result of [Unshared]
 	maxTypingPause = time.Minute // between two edits of drafts that count as one change
 )
 
-// Kept returns the records that the user signed on this device and that no other device is known to hold, latest
+// Unshared returns the records that the user signed on this device and that no other device is known to hold, latest
 // first. Of a stretch of typing in drafts, it returns only the last edit. Its cost is linear in the co-op's devices.
-func Kept(v *view.View) (ids []record.ID) { return heldOnlyBy(v, []record.Key{v.Device}) }
+func Unshared(v *view.View) (ids []record.ID) { return heldOnlyBy(v, []record.Key{v.Device}) }
 
-// Undelivered is like [Kept] for the records that no other person is known to hold. It is empty if there is none.
+// Undelivered is like [Unshared] for the records that no other person is known to hold. It is empty if there is none.
 func Undelivered(v *view.View) []record.ID {
-	if Solitary(v) {
+	if IsOnlyUser(v) {
 		return nil
 	}
 	return heldOnlyBy(v, append([]record.Key{v.Device}, v.Own().Me.Devices...))
@@ -168,13 +168,13 @@ func ReachOf(v *view.View, id record.ID) (r Reach) {
 	return r
 }
 
-// LacksMost is the count at which [Lacks] stops.
-const LacksMost = 100
+// MaxLacking is the count at which [Lacks] stops.
+const MaxLacking = 100
 
 // Lacks returns how many of the latest thousand records, apart from acknowledgements, a device is not known to hold.
 func Lacks(v *view.View, device record.Key) (n int) {
 	h := v.Coop.History()
-	for i := h.Len() - 1; i >= max(0, h.Len()-10*LacksMost) && n < LacksMost; i-- {
+	for i := h.Len() - 1; i >= max(0, h.Len()-10*MaxLacking) && n < MaxLacking; i-- {
 		if ref := history.Ref(i); h.At(ref).Kind != coop.KindAck && !Holds(v, device, ref) {
 			n++
 		}

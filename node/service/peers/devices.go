@@ -15,7 +15,7 @@ func NameOfDevice(v *view.View, key record.Key) string {
 	return device.Name
 }
 
-// heardWithin is the period in which [HeardOf] counts a person as active.
+// heardWithin is the period in which [ActivitySummary] counts a person as active.
 const heardWithin = 24 * time.Hour
 
 // Heard returns when a member was last heard from: now if one of their devices is connected, and otherwise the latest
@@ -37,8 +37,8 @@ func HeardFrom(v *view.View, devices ...record.Key) (last time.Time) {
 	return last
 }
 
-// HeardOf says how many other people were heard from in the last day. It returns nil if there are no others.
-func HeardOf(v *view.View) *reason.Reason {
+// ActivitySummary says how many other people were heard from in the last day. It returns nil if there are no others.
+func ActivitySummary(v *view.View) *reason.Reason {
 	if v.Sample {
 		return nil
 	}

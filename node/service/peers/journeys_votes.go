@@ -100,7 +100,7 @@ type Trip struct {
 // NextTrip returns where a drive must go for the user's pending votes to count. The result is false if files do not
 // travel here, the tellers are reachable, or no such vote can still be in time.
 func NextTrip(v *view.View) (t Trip, ok bool) {
-	if !v.FilesTravel || len(v.State.Pending) == 0 || Reachable(v) {
+	if !v.FilesTravel || len(v.State.Pending) == 0 || TellersReachable(v) {
 		return t, false
 	}
 	now, committed := v.State.Proposals, v.State.Committed.Proposals

@@ -17,27 +17,27 @@ import (
 // for the next payment, and short enough that a partition in between is unlikely.
 const reachableFor = 2 * time.Minute
 
-// Reachable reports whether enough tellers are reachable to commit an operation. An idle node may have no evidence
-// about tellers to which it is not connected; see [PingDue].
-func Reachable(v *view.View) bool {
+// TellersReachable reports whether enough tellers are reachable to commit an operation. An idle node may have no
+// evidence about tellers to which it is not connected; see [PingDue].
+func TellersReachable(v *view.View) bool {
 	here := 0
 	for _, key := range v.State.Committed.People.Tellers {
 		if Reached(v, key) {
 			here++
 		}
 	}
-	return here >= Needs(v)
+	return here >= Quorum(v)
 }
 
-// Needs returns the quorum: how many tellers must communicate to commit an operation.
-func Needs(v *view.View) int {
+// Quorum returns the quorum: how many tellers must communicate to commit an operation.
+func Quorum(v *view.View) int {
 	l := v.Coop.Log()
 	return l.Status(l.Last()).Needs
 }
 
 // OutOfReach names the unreachable tellers if too few are reachable, and returns nil otherwise.
 func OutOfReach(v *view.View) *reason.Reason {
-	if Reachable(v) {
+	if TellersReachable(v) {
 		return nil
 	}
 	return reason.New("tellers/out-of-reach", UnreachableTellers(v))
@@ -64,9 +64,9 @@ func Reached(v *view.View, device record.Key) bool {
 	return wrote && slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(mine, tip) })
 }
 
-// Answering returns a view in which the peers that have sent nothing since [view.Local.AskedAt] are disconnected. A
+// WithoutSilent returns a view in which the peers that have sent nothing since [view.Local.AskedAt] are disconnected. A
 // session outlives its link by several seconds.
-func Answering(v *view.View) *view.View {
+func WithoutSilent(v *view.View) *view.View {
 	silent := func(p replica.Peer) bool { return p.Live && p.Heard.Before(v.AskedAt) }
 	if !slices.ContainsFunc(v.Peers, silent) {
 		return v
@@ -109,7 +109,7 @@ const repingAfter = 15 * time.Second
 // PingDue reports whether a ping could show that enough tellers are reachable: too few are known to be, some peer is
 // connected that could pass it on, and this device has not just sent one. See [replica.Replica.Ping].
 func PingDue(v *view.View) bool {
-	if Reachable(v) || !hasLivePeer(v) {
+	if TellersReachable(v) || !hasLivePeer(v) {
 		return false
 	}
 	h := v.Coop.History()
@@ -134,8 +134,8 @@ func hasLivePeer(v *view.View) bool {
 	return slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live })
 }
 
-// Apart returns since when no peer has been connected. It returns zero if one is, or if the node has no network.
-func Apart(v *view.View) time.Time {
+// OfflineSince returns since when no peer has been connected. It returns zero if one is, or if the node has no network.
+func OfflineSince(v *view.View) time.Time {
 	if v.Since.IsZero() || hasLivePeer(v) {
 		return time.Time{}
 	}

@@ -31,15 +31,15 @@ var GuestSubject = view.Subject{
 	Tasks: []view.TaskSource{{Kind: TaskProposeMembers, Find: proposeMembersTasks}},
 }
 
-// Wants describes a join or recovery request and how to answer it.
-func Wants(v *view.View, c view.PendingJoin) *reason.Reason {
+// DescribeJoinRequest describes a join or recovery request and how to answer it.
+func DescribeJoinRequest(v *view.View, c view.PendingJoin) *reason.Reason {
 	if !c.Recovers() {
-		if doubts := view.Doubts(v.State, c.Request); doubts != nil {
+		if doubts := view.JoinWarnings(v.State, c.Request); doubts != nil {
 			return reason.New("newcomer/joins-doubted", c.Request.Name, c.Request.Device, doubts)
 		}
 		return reason.New("newcomer/joins", c.Request.Name, c.Request.Device)
 	}
-	return reason.New("newcomer/recovers", c.Request.Recovers, tellers.NewKeys(v, c.Request))
+	return reason.New("newcomer/recovers", c.Request.Recovers, tellers.RecoveryAdvice(v, c.Request))
 }
 
 // AwaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
@@ -68,22 +68,22 @@ func admitTasks(v *view.View) view.TaskList {
 	requests, hidden := AwaitingAdmission(v)
 	list := view.TaskList{Hidden: hidden}
 	for _, c := range requests {
-		list.Add(view.Task{What: Wants(v, c), Join: &c})
+		list.Add(view.Task{What: DescribeJoinRequest(v, c), Join: &c})
 	}
 	if v.Me.Holds(member.Sponsor) && !v.MustUpgrade() {
-		for _, c := range Forwarded(v) {
-			list.Add(view.Task{What: Wants(v, view.PendingJoin{Request: c.Request}), Carried: &c})
+		for _, c := range ForwardedRequests(v) {
+			list.Add(view.Task{What: DescribeJoinRequest(v, view.PendingJoin{Request: c.Request}), Carried: &c})
 		}
 	}
 	return list
 }
 
-// maxForwarded bounds the result of [Forwarded].
+// maxForwarded bounds the result of [ForwardedRequests].
 const maxForwarded = 10
 
-// Forwarded returns up to ten join requests that other members forwarded to the sponsors, taking each of those
+// ForwardedRequests returns up to ten join requests that other members forwarded to the sponsors, taking each of those
 // members in turn. It leaves out requests that the user refused or that were also made directly at this node.
-func Forwarded(v *view.View) (all []member.Carried) {
+func ForwardedRequests(v *view.View) (all []member.Carried) {
 	for _, carried := range v.State.People.Carried.All() {
 		direct := slices.ContainsFunc(v.Joins, func(c view.PendingJoin) bool {
 			return c.Request.Device == carried.Request.Device

@@ -61,8 +61,8 @@ func ComingMeetings(v *view.View) (all []meeting.Meeting) {
 	return all
 }
 
-// OpenAbout returns the open proposals with an effect on a person.
-func OpenAbout(v *view.View, id record.ID) (all []*proposal.Proposal) {
+// OpenProposalsAbout returns the open proposals with an effect on a person.
+func OpenProposalsAbout(v *view.View, id record.ID) (all []*proposal.Proposal) {
 	for _, p := range v.OpenProposals() {
 		accused, _ := p.Accused()
 		if accused == id || slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Member == id }) {
@@ -83,7 +83,7 @@ func printNoticeTasks(v *view.View) (list view.TaskList) {
 		})
 	}
 	for _, m := range v.HelpedWithoutDevice() {
-		for _, p := range OpenAbout(v, m.ID) {
+		for _, p := range OpenProposalsAbout(v, m.ID) {
 			list.Add(view.Task{
 				What: reason.New("task/print-proposal", p.ID, m.ID), Proposal: p, People: []record.ID{m.ID},
 				Dismiss: view.DismissKey(TaskPrintNotice, p.ID, m.ID),

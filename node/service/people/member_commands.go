@@ -32,7 +32,7 @@ func (cmd Admit) Records(a *command.Author) ([]command.Unsigned, error) {
 		return nil, err
 	}
 	s := Admission(a, request)
-	if why := view.Doubts(a.State, request); why != nil && !cmd.Sure && a.CheckRecord(s) == nil {
+	if why := view.JoinWarnings(a.State, request); why != nil && !cmd.Sure && a.CheckRecord(s) == nil {
 		return nil, reason.New("newcomer/doubted", why, request.Device)
 	}
 	return withLink(a, s, request), nil
@@ -86,7 +86,7 @@ func (cmd Rename) Records(a *command.Author) ([]command.Unsigned, error) {
 		return nil, err
 	}
 	s := command.Unsigned{Kind: member.KindRename, Body: member.NewRename(name)}
-	if why := view.Resembles(a.State, a.Me, name); why != nil && !cmd.Sure && a.CheckRecord(s) == nil {
+	if why := view.RenameWarnings(a.State, a.Me, name); why != nil && !cmd.Sure && a.CheckRecord(s) == nil {
 		return nil, reason.New("rename/doubted", why)
 	}
 	return []command.Unsigned{s}, nil
@@ -105,7 +105,7 @@ func (cmd Leave) Records(a *command.Author) ([]command.Unsigned, error) {
 		return nil, reason.New("leave/name", people.Name)
 	}
 	if people.IsTeller(a.Me.ID) {
-		return nil, reason.New("leave/teller", tellers.ChangeTellers(a.View, a.Me.ID))
+		return nil, reason.New("leave/teller", tellers.ChangeAdvice(a.View, a.Me.ID))
 	}
 	if err := checkNetworkSettled(a); err != nil {
 		return nil, err

@@ -128,7 +128,7 @@ func comingSaleDates(v *view.View) (all []view.UpcomingDate) {
 	for _, x := range BookedSales(v) {
 		for _, l := range x.Lines {
 			if x.Status == sale.Open && l.Goods.Until > v.Now.UnixMilli() {
-				all = append(all, view.DateOf("booking", l.Goods.From,
+				all = append(all, view.NewUpcomingDate("booking", l.Goods.From,
 					view.Item{Kind: "sale", ID: x.ID, Title: view.SaleLineTitle(v.State, l)}))
 			}
 		}
@@ -151,7 +151,7 @@ func refundSaleTasks(v *view.View) (list view.TaskList) {
 		if x.Due() >= 0 || !v.State.Sales.IsFinal(x) {
 			continue
 		}
-		if due := debts.StillDue(v.State, x); due < 0 {
+		if due := debts.DueForSale(v.State, x); due < 0 {
 			what := reason.New("task/refund-sale", reason.Amount{N: -due, Unit: x.Unit}, view.SaleReference(x.Source))
 			key := view.DismissKey(TaskRefundSale, x.ID, due)
 			list.Add(view.Task{What: what, About: x.ID, Dismiss: key})
@@ -166,7 +166,7 @@ func unpaidSaleTasks(v *view.View) (list view.TaskList) {
 		if x.By != v.Me.ID || x.Due() <= 0 || x.Time >= before || !v.State.Sales.IsFinal(x) {
 			continue
 		}
-		if due := debts.StillDue(v.State, x); due > 0 {
+		if due := debts.DueForSale(v.State, x); due > 0 {
 			what := reason.New("task/unpaid-sale", reason.Amount{N: due, Unit: x.Unit}, view.SaleReference(x.Source))
 			list.Add(view.Task{What: what, About: x.ID, Dismiss: view.DismissKey(TaskUnpaidSale, x.ID)})
 		}

@@ -224,7 +224,7 @@ func roundCash(
 		return nil, nil
 	}
 	unit, coin, err := command.ReadPositiveAmount(a.State, typedCoin, x.Unit)
-	due := debts.StillDue(a.State, x)
+	due := debts.DueForSale(a.State, x)
 	if err != nil || due%coin == 0 {
 		return nil, err
 	} else if coin > maxCoin {
@@ -244,7 +244,7 @@ func (cmd PaySale) entry(a *command.Author) (banking.EnterBankLine, error) {
 		return banking.EnterBankLine{}, err
 	}
 	if strings.TrimSpace(cmd.Amount) == "" {
-		due := debts.StillDue(a.State, x)
+		due := debts.DueForSale(a.State, x)
 		if due == 0 || due < 0 != cmd.Refund {
 			return banking.EnterBankLine{}, reason.New("sale/nothing-due")
 		}

@@ -40,7 +40,7 @@ func (cmd HandOver) Records(a *command.Author) (all []command.Unsigned, err erro
 	for i, typed := range cmd.Sales {
 		x, err := view.FindSale(a.State, typed)
 		unit, _ := a.State.People.Unit(x.Unit)
-		switch due := debts.StillDue(a.State, x); {
+		switch due := debts.DueForSale(a.State, x); {
 		case err != nil:
 			return nil, err
 		case slices.Contains(cmd.Sales[:i], typed):

@@ -25,7 +25,7 @@ func refundSale(a *command.Author, entry banking.EnterBankLine) ([]command.Unsig
 	}
 	left := x.Refundable() + coming - waiting
 	if x.Due() < 0 {
-		left = min(left, -debts.StillDue(a.State, x))
+		left = min(left, -debts.DueForSale(a.State, x))
 	}
 	if waiting > 0 && refund.Magnitude() > left {
 		return nil, reason.New("sale/refund-waiting", reason.Amount{N: waiting, Unit: x.Unit})

@@ -18,41 +18,42 @@ import (
 // TaskRequest asks a seller to answer a customer, or to send an answer that could not be emailed.
 const TaskRequest view.TaskKind = "answer-request"
 
-// Awaits reports whether a request has no answer.
-func Awaits(v *view.View, r view.Request) bool {
+// IsUnanswered reports whether a request has no answer.
+func IsUnanswered(v *view.View, r view.CustomerRequest) bool {
 	if r.Cancels != (record.ID{}) {
 		x, sold := v.State.Sales.BySource(r.Cancels)
 		return sold && x.Status == sale.Open && !r.Reply.Declined
 	}
 	_, accepted := v.State.Sales.BySource(r.ID)
-	cancels := func(c view.Request) bool { return c.Cancels == r.ID }
+	cancels := func(c view.CustomerRequest) bool { return c.Cancels == r.ID }
 	return !accepted && len(r.Items) > 0 && !r.Unreadable && !r.Reply.Declined &&
 		!slices.ContainsFunc(v.Requests, cancels)
 }
 
 // RequestsFor returns the unanswered requests on this device that would change an order.
-func RequestsFor(v *view.View, order record.ID) (all []view.Request) {
+func RequestsFor(v *view.View, order record.ID) (all []view.CustomerRequest) {
 	for _, r := range v.Requests {
 		cancelled, _ := v.State.Sales.BySource(r.Cancels)
 		concerns := slices.ContainsFunc(r.Items, func(item view.SaleItem) bool { return item.Seen.Order == order }) ||
 			v.State.Orders.IsCustomer(order, cancelled.ID)
-		if concerns && Awaits(v, r) {
+		if concerns && IsUnanswered(v, r) {
 			all = append(all, r)
 		}
 	}
 	return all
 }
 
-// Repeats reports whether the customer of r sent the same order in the hour before, and has not cancelled that.
-func Repeats(v *view.View, r view.Request) bool {
+// IsRepeatedRequest reports whether the customer of r sent the same order in the hour before, and has not cancelled
+// that.
+func IsRepeatedRequest(v *view.View, r view.CustomerRequest) bool {
 	same := func(a, b view.SaleItem) bool {
 		return a.Seen == b.Seen && a.Seen.Title != "" && a.Quantity == b.Quantity && a.From.Equal(b.From)
 	}
-	return slices.ContainsFunc(v.Requests, func(first view.Request) bool {
+	return slices.ContainsFunc(v.Requests, func(first view.CustomerRequest) bool {
 		gap := r.Received.Sub(first.Received)
 		return gap > 0 && gap < time.Hour && first.Customer == r.Customer && !first.Reply.Declined &&
 			slices.EqualFunc(first.Items, r.Items, same) &&
-			!slices.ContainsFunc(v.Requests, func(c view.Request) bool { return c.Cancels == first.ID })
+			!slices.ContainsFunc(v.Requests, func(c view.CustomerRequest) bool { return c.Cancels == first.ID })
 	})
 }
 
@@ -88,23 +89,23 @@ func SellersDevices(v *view.View, seller record.ID) (devices []record.Key) {
 	return slices.DeleteFunc(devices, func(key record.Key) bool { return !people.Stands(key) })
 }
 
-func isCollectedAndPaid(v *view.View, r view.Request) bool {
+func isCollectedAndPaid(v *view.View, r view.CustomerRequest) bool {
 	x, _ := v.State.Sales.BySource(r.ID)
-	return x.Status == sale.Completed && debts.StillDue(v.State, x) == 0
+	return x.Status == sale.Completed && debts.DueForSale(v.State, x) == 0
 }
 
 // requestTasks names no customer, because tasks become reminders.
 func requestTasks(v *view.View) (list view.TaskList) {
-	if i := slices.IndexFunc(v.Requests, func(r view.Request) bool { return r.Unreadable }); i >= 0 {
+	if i := slices.IndexFunc(v.Requests, func(r view.CustomerRequest) bool { return r.Unreadable }); i >= 0 {
 		id := v.Requests[i].ID
 		list.Add(view.Task{What: v.UnreadableRequests(), About: id, Dismiss: view.DismissKey(TaskRequest, id)})
 	}
 	outlook := NewOutlook(&v.State.Acts)
 	for _, r := range v.Requests {
 		switch {
-		case r.Cancels != record.ID{} && Awaits(v, r):
+		case r.Cancels != record.ID{} && IsUnanswered(v, r):
 			list.Add(view.Task{What: reason.New("task/cancel-sale", view.SaleReference(r.Cancels)), About: r.ID})
-		case Awaits(v, r):
+		case IsUnanswered(v, r):
 			what := reason.New("task/answer-request", view.SaleReference(r.ID))
 			list.Add(view.Task{What: what, About: r.ID})
 		case r.Reply.State == view.ReplyManual && r.Reply.Body != "" && !isCollectedAndPaid(v, r):
@@ -165,7 +166,7 @@ func AboveDayLimit(v *view.View, more sale.Goods) *reason.Reason {
 
 // EarlierRequests names the scarce goods of r, whose quote is q, that accepting it would take from customers who asked
 // first and still wait for an answer.
-func EarlierRequests(v *view.View, r view.Request, q Quote) (all []*reason.Reason) {
+func EarlierRequests(v *view.View, r view.CustomerRequest, q Quote) (all []*reason.Reason) {
 	for _, l := range q.Lines {
 		p, left := l.Product, l.Product.Left
 		if p.Counted && !p.Bookable {
@@ -180,13 +181,13 @@ func EarlierRequests(v *view.View, r view.Request, q Quote) (all []*reason.Reaso
 	return all
 }
 
-func askedBefore(v *view.View, r view.Request, wanted view.SaleItem) (sum int64) {
+func askedBefore(v *view.View, r view.CustomerRequest, wanted view.SaleItem) (sum int64) {
 	for _, earlier := range v.Requests {
 		if earlier.ID == r.ID {
 			break
 		}
 		for _, item := range earlier.Items {
-			if item.Product == wanted.Product && item.Seen.Order == wanted.Seen.Order && Awaits(v, earlier) {
+			if item.Product == wanted.Product && item.Seen.Order == wanted.Seen.Order && IsUnanswered(v, earlier) {
 				sum += item.Quantity
 			}
 		}

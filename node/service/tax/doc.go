@@ -1,7 +1,7 @@
 // Package tax has the tax, such as VAT, on a co-op's sales and purchases.
 //
 // [SetTax] chooses the rates. [ReadSplit] and [ChangeSplit] take the tax out of the categories that a user types for an
-// entry. [TaxBooks] computes the figures of a return, by day of invoice or of payment, and [RecordTaxReturn] records
+// entry. [Books] computes the figures of a return, by day of invoice or of payment, and [RecordTaxReturn] records
 // that it was filed. A later change to its days becomes a correction in the next return, and [LateTaxWarnings] names
 // the changes that no return would pick up.
 //

@@ -68,7 +68,7 @@ func (cmd RecordTaxReturn) Doubts(v *view.View) []*reason.Reason {
 	if err != nil {
 		return nil
 	}
-	return NewTaxBooks(v, days.Unit).Breaks(days)
+	return NewBooks(v, days.Unit).Breaks(days)
 }
 
 func (cmd RecordTaxReturn) days(v *view.View) (invoice.ReturnDays, error) {
@@ -76,7 +76,7 @@ func (cmd RecordTaxReturn) days(v *view.View) (invoice.ReturnDays, error) {
 	switch {
 	case err != nil:
 	case cmd.Basis == "":
-		days.ByPayment = NewTaxBooks(v, days.Unit).UsesPaymentDays()
+		days.ByPayment = NewBooks(v, days.Unit).UsesPaymentDays()
 	case cmd.Basis == "invoice", cmd.Basis == "payment":
 		days.ByPayment = cmd.Basis == "payment"
 	default:
@@ -90,7 +90,7 @@ func (cmd RecordTaxReturn) Records(a *command.Author) ([]command.Unsigned, error
 	if err != nil {
 		return nil, err
 	}
-	books := NewTaxBooks(a.View, days.Unit)
+	books := NewBooks(a.View, days.Unit)
 	if days.Last > a.Today() {
 		return nil, reason.New("tax/not-ended", days.Last.String())
 	}
@@ -121,11 +121,11 @@ type WithdrawTaxReturn struct {
 }
 
 func (cmd WithdrawTaxReturn) Records(a *command.Author) ([]command.Unsigned, error) {
-	unit, err := FindTaxUnit(a.State, cmd.Unit)
+	unit, err := FindUnit(a.State, cmd.Unit)
 	if err != nil {
 		return nil, err
 	}
-	books := NewTaxBooks(a.View, unit)
+	books := NewBooks(a.View, unit)
 	r, err := books.Find(cmd.Return)
 	if err != nil {
 		return nil, err
@@ -147,7 +147,7 @@ func readReturnDays(s *coop.State, from, until, unit string) (invoice.ReturnDays
 	}
 	first, wrongFrom := parse.Day(from)
 	last, wrongUntil := parse.Day(until)
-	unit, wrongUnit := FindTaxUnit(s, unit)
+	unit, wrongUnit := FindUnit(s, unit)
 	days := invoice.ReturnDays{Unit: unit, First: bank.DayOf(first), Last: bank.DayOf(last)}
 	if err := cmp.Or(wrongFrom, wrongUntil, wrongUnit); err != nil {
 		return days, err

@@ -25,7 +25,7 @@ func unfiledLateTax(v *view.View, unit string) []report.LateTax {
 	if v.State.Years.AuditedUntil(v.State.People) == 0 {
 		return nil
 	}
-	books := NewTaxBooks(v, unit)
+	books := NewBooks(v, unit)
 	return slices.DeleteFunc(report.BooksOf(&v.State.Acts, unit).LateTax(), func(c report.LateTax) bool {
 		_, filed := books.Covering(c.Day)
 		return filed
@@ -96,7 +96,7 @@ func ChangesClosedTax(v *view.View, id record.ID) *reason.Reason {
 		}
 	}
 	unit, day := waitingTax(v, v.Load(ref))
-	if _, filed := NewTaxBooks(v, unit).Covering(day); day != 0 && day <= v.State.Years.FinalThrough() && !filed {
+	if _, filed := NewBooks(v, unit).Covering(day); day != 0 && day <= v.State.Years.FinalThrough() && !filed {
 		return reason.New("tax/changes-closed", day.String())
 	}
 	return paying
@@ -142,8 +142,8 @@ func hasRate(c category.Code) bool {
 	return rate > 0
 }
 
-// TaxByPaymentWarnings names the money that a tax report by day of payment cannot place in its days.
-func TaxByPaymentWarnings(v *view.View, unit string, first, last bank.Day) (all []*reason.Reason) {
+// ByPaymentWarnings names the money that a tax report by day of payment cannot place in its days.
+func ByPaymentWarnings(v *view.View, unit string, first, last bank.Day) (all []*reason.Reason) {
 	s := v.State
 	var owed debts.OwedCache
 	for id, o := range s.Ledger.Owners.All() {

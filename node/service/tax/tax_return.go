@@ -16,8 +16,8 @@ import (
 	"coop/node/view"
 )
 
-// TaxBooks computes the tax of any days in one unit. Every report, file and recorded return takes its figures from it.
-type TaxBooks struct {
+// Books computes the tax of any days in one unit. Every report, file and recorded return takes its figures from it.
+type Books struct {
 	v       *view.View
 	unit    string
 	books   report.Books
@@ -25,8 +25,8 @@ type TaxBooks struct {
 	Returns []invoice.Return // the earliest first
 }
 
-// NewTaxBooks returns the tax books of a unit. They must be used with only one state.
-func NewTaxBooks(v *view.View, unit string) TaxBooks {
+// NewBooks returns the tax books of a unit. They must be used with only one state.
+func NewBooks(v *view.View, unit string) Books {
 	type paidDays struct {
 		byDay   map[bank.Day]int64
 		assumed bank.Day
@@ -41,10 +41,10 @@ func NewTaxBooks(v *view.View, unit string) TaxBooks {
 		}
 		return p.byDay, p.assumed
 	}
-	return TaxBooks{v, unit, report.BooksOf(&v.State.Acts, unit), paid, v.State.Invoices.ReturnsIn(unit)}
+	return Books{v, unit, report.BooksOf(&v.State.Acts, unit), paid, v.State.Invoices.ReturnsIn(unit)}
 }
 
-func (t TaxBooks) basis(days invoice.ReturnDays) report.PaidByDay {
+func (t Books) basis(days invoice.ReturnDays) report.PaidByDay {
 	if days.ByPayment {
 		return t.paid
 	}
@@ -52,17 +52,17 @@ func (t TaxBooks) basis(days invoice.ReturnDays) report.PaidByDay {
 }
 
 // Report returns the tax of some days as the books have it now.
-func (t TaxBooks) Report(days invoice.ReturnDays) report.Tax {
+func (t Books) Report(days invoice.ReturnDays) report.Tax {
 	return t.books.Tax(days.First, days.Last, t.basis(days), view.ZoneOf(t.v.State.People))
 }
 
-// Figures returns the sums of [TaxBooks.Report].
-func (t TaxBooks) Figures(days invoice.ReturnDays) invoice.Figures {
+// Figures returns the sums of [Books.Report].
+func (t Books) Figures(days invoice.ReturnDays) invoice.Figures {
 	return t.books.TaxFigures(days.First, days.Last, t.basis(days), view.ZoneOf(t.v.State.People))
 }
 
 // overlapping returns the earliest return that covers any of the days.
-func (t TaxBooks) overlapping(days invoice.ReturnDays) (invoice.Return, bool) {
+func (t Books) overlapping(days invoice.ReturnDays) (invoice.Return, bool) {
 	for _, r := range t.Returns {
 		if r.Filed.Days.Overlaps(days) {
 			return r, true
@@ -73,7 +73,7 @@ func (t TaxBooks) overlapping(days invoice.ReturnDays) (invoice.Return, bool) {
 
 // Corrections returns what a return for some days has to correct: how the figures of each earlier return have changed,
 // less the corrections that other returns have made. It returns none if any of the days have a return already.
-func (t TaxBooks) Corrections(days invoice.ReturnDays) (all []invoice.Correction) {
+func (t Books) Corrections(days invoice.ReturnDays) (all []invoice.Correction) {
 	if _, filed := t.overlapping(days); filed {
 		return nil
 	}
@@ -99,7 +99,7 @@ func (t TaxBooks) Corrections(days invoice.ReturnDays) (all []invoice.Correction
 }
 
 // PaidAfter returns what was paid to the tax office after a return's days, until the next return's ended.
-func (t TaxBooks) PaidAfter(r invoice.Return) int64 {
+func (t Books) PaidAfter(r invoice.Return) int64 {
 	last := bank.Day(bank.MaxDay)
 	for _, later := range slices.Backward(t.Returns) {
 		if later.Filed.Days.First > r.Filed.Days.Last {
@@ -111,7 +111,7 @@ func (t TaxBooks) PaidAfter(r invoice.Return) int64 {
 
 // Breaks says what a return for some days would count twice or never, if its days or its basis do not continue those
 // of the return before it.
-func (t TaxBooks) Breaks(days invoice.ReturnDays) (all []*reason.Reason) {
+func (t Books) Breaks(days invoice.ReturnDays) (all []*reason.Reason) {
 	if filed, ok := t.overlapping(days); ok {
 		return t.overlapBreak(days, filed.Filed.Days)
 	}
@@ -148,7 +148,7 @@ func (t TaxBooks) Breaks(days invoice.ReturnDays) (all []*reason.Reason) {
 }
 
 // overlapBreak names the days that a filed return has too, unless no others are left to file.
-func (t TaxBooks) overlapBreak(days, filed invoice.ReturnDays) []*reason.Reason {
+func (t Books) overlapBreak(days, filed invoice.ReturnDays) []*reason.Reason {
 	if _, endsFiled := t.Covering(days.Last); endsFiled && filed.First <= days.First {
 		return nil
 	}
@@ -163,17 +163,17 @@ func (t TaxBooks) overlapBreak(days, filed invoice.ReturnDays) []*reason.Reason 
 	return []*reason.Reason{reason.New("tax/overlap", both.First.String(), both.Last.String(), due)}
 }
 
-func (t TaxBooks) amount(n int64) reason.Amount { return reason.Amount{N: n, Unit: t.unit} }
+func (t Books) amount(n int64) reason.Amount { return reason.Amount{N: n, Unit: t.unit} }
 
 func isEmpty(f invoice.Figures) bool { return f.Due == 0 && len(f.Sales)+len(f.Purchases) == 0 }
 
 // UsesPaymentDays reports whether the latest return went by day of payment.
-func (t TaxBooks) UsesPaymentDays() bool {
+func (t Books) UsesPaymentDays() bool {
 	return len(t.Returns) > 0 && t.Returns[len(t.Returns)-1].Filed.Days.ByPayment
 }
 
 // Find returns the return that covers a typed day, or whose ID starts with typed.
-func (t TaxBooks) Find(typed string) (invoice.Return, error) {
+func (t Books) Find(typed string) (invoice.Return, error) {
 	when, err := parse.Day(typed)
 	if err != nil {
 		return view.FindRow(t.v.State.Invoices.Returns, typed, reason.New("tax/no-return"))
@@ -185,12 +185,12 @@ func (t TaxBooks) Find(typed string) (invoice.Return, error) {
 }
 
 // Covering returns the return that covers a day.
-func (t TaxBooks) Covering(day bank.Day) (invoice.Return, bool) {
+func (t Books) Covering(day bank.Day) (invoice.Return, bool) {
 	return t.overlapping(invoice.ReturnDays{Unit: t.unit, First: day, Last: day})
 }
 
-// FindTaxUnit returns the code of a typed unit. The default is that of the first bank account, or else the first unit.
-func FindTaxUnit(s *coop.State, typed string) (string, error) {
+// FindUnit returns the code of a typed unit. The default is that of the first bank account, or else the first unit.
+func FindUnit(s *coop.State, typed string) (string, error) {
 	if all := accounts.BankAccounts(s); typed == "" && len(all) > 0 {
 		typed = all[0].Unit
 	}

@@ -19,7 +19,7 @@ func Advice(v *view.View) *reason.Reason {
 	}
 	people := v.State.People
 	votes := slices.Contains(people.Voters(), v.Me.ID)
-	if gone := lostTellers(v); votes && len(v.State.Committed.People.Tellers)-len(gone) < peers.Needs(v) {
+	if gone := lostTellers(v); votes && len(v.State.Committed.People.Tellers)-len(gone) < peers.Quorum(v) {
 		return reason.New("minutes/stand-still", gone, replaceTellers(v, nil))
 	}
 	var out, silent, fine []record.Key
@@ -36,26 +36,26 @@ func Advice(v *view.View) *reason.Reason {
 			fine = append(fine, key)
 		}
 	}
-	if len(v.State.Pending) > 0 && !peers.Reachable(v) {
+	if len(v.State.Pending) > 0 && !peers.TellersReachable(v) {
 		if !lostOwnTeller(v) && !peers.TellersOverdue(v) {
 			return nil // a proposal could not be committed either
 		}
-		return Stuck(v)
+		return StuckAdvice(v)
 	}
 	switch {
 	case !votes || tellerVoteOpen(v):
 		return nil
 	case out != nil:
-		return reason.New("tellers/out", out, ChangeTellers(v))
+		return reason.New("tellers/out", out, ChangeAdvice(v))
 	case silent != nil:
-		return reason.New("tellers/silent", silent, ChangeTellers(v))
-	case len(fine) >= TellersWanted || len(people.Voters()) < TellersWanted:
+		return reason.New("tellers/silent", silent, ChangeAdvice(v))
+	case len(fine) >= Wanted || len(people.Voters()) < Wanted:
 		return nil
 	case TooFewComputers(v):
 		return nil
 	}
-	seats := Suggest(v, But())
-	if len(seats) < TellersWanted {
+	seats := Suggest(v, Excluding())
+	if len(seats) < Wanted {
 		return reason.New("tellers/few-there", fine)
 	}
 	return reason.New("tellers/few", fine, reason.New("tellers/propose", seats))
@@ -71,11 +71,11 @@ func lostTellers(v *view.View) (keys []record.Key) {
 	return keys
 }
 
-// Stuck says what to do in case the unreachable tellers are lost for good. It returns nil unless operations wait for
-// them and the user is a voter.
-func Stuck(v *view.View) *reason.Reason {
+// StuckAdvice says what to do in case the unreachable tellers are lost for good. It returns nil unless operations wait
+// for them and the user is a voter.
+func StuckAdvice(v *view.View) *reason.Reason {
 	votes := slices.Contains(v.State.People.Voters(), v.Me.ID)
-	if !SearchedForPeers(v) || len(v.State.Pending) == 0 || peers.Reachable(v) || !votes {
+	if !SearchedForPeers(v) || len(v.State.Pending) == 0 || peers.TellersReachable(v) || !votes {
 		return nil
 	}
 	if !lostOwnTeller(v) && peers.AwaitsJourney(v) {
@@ -90,18 +90,19 @@ func SearchedForPeers(v *view.View) bool {
 	return !v.Since.IsZero() && v.Now.Sub(v.Since) >= peerSearchTime
 }
 
-// Misses reports whether nothing can be committed without another device of the user's that is unreachable. Its seat
-// cannot be handed over, because that would have to be committed too.
-func Misses(v *view.View) bool {
+// MissesOwnDevice reports whether nothing can be committed without another device of the user's that is unreachable.
+// Its seat cannot be handed over, because that would have to be committed too.
+func MissesOwnDevice(v *view.View) bool {
 	seats := v.State.Committed.People.Tellers
-	return len(seats) <= peers.Needs(v) && slices.ContainsFunc(seats, func(key record.Key) bool {
+	return len(seats) <= peers.Quorum(v) && slices.ContainsFunc(seats, func(key record.Key) bool {
 		device, _ := v.State.People.Devices.Get(key)
 		return device.Member == v.Me.ID && !peers.Reached(v, key)
 	})
 }
 
-// lostOwnTeller is like [Misses], but only after a recovery. Otherwise that device is probably just turned off.
-func lostOwnTeller(v *view.View) bool { return Misses(v) && v.Restored() }
+// lostOwnTeller is like [MissesOwnDevice], but only after a recovery. Otherwise that device is probably just turned
+// off.
+func lostOwnTeller(v *view.View) bool { return MissesOwnDevice(v) && v.Restored() }
 
 // replaceTellers says how to replace tellers that may be lost: by a forced change of tellers or, if too few voters are
 // left to sign one, by founding a successor co-op. The argument lists the unreachable teller devices.
@@ -186,9 +187,9 @@ func SeatAdvice(v *view.View, from record.Key) *reason.Reason {
 	return reason.New("device/no-other")
 }
 
-// NewKeys says how to propose the recovery that c requests. If the member is a teller, the same proposal must name
-// other tellers.
-func NewKeys(v *view.View, c member.JoinRequest) *reason.Reason {
+// RecoveryAdvice says how to propose the recovery that c requests. If the member is a teller, the same proposal must
+// name other tellers.
+func RecoveryAdvice(v *view.View, c member.JoinRequest) *reason.Reason {
 	people := v.State.People
 	if !people.IsTeller(c.Recovers) {
 		return reason.New("recover/propose", c.Recovers, c.Device)
@@ -199,10 +200,10 @@ func NewKeys(v *view.View, c member.JoinRequest) *reason.Reason {
 			away = append(away, key)
 		}
 	}
-	if len(v.State.Committed.People.Tellers)-len(away) < peers.Needs(v) {
+	if len(v.State.Committed.People.Tellers)-len(away) < peers.Quorum(v) {
 		return reason.New("recover/tellers-first", c.Recovers, replaceTellers(v, away))
 	}
-	seats := Suggest(v, But(c.Recovers))
+	seats := Suggest(v, Excluding(c.Recovers))
 	if seats == nil {
 		return reason.New("tellers/nobody-else")
 	}

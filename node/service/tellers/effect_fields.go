@@ -87,7 +87,7 @@ func SeatsField(statuses []member.Status) command.Field {
 		Syntax:  []string{",NAME,NAME"},
 		Scan:    command.ScanList,
 		Read: func(a *command.Author, v command.Values, e *proposal.Effect) (err error) {
-			e.Keys, err = Seats(a, v["seat"])
+			e.Keys, err = FindSeats(a, v["seat"])
 			return err
 		},
 	}

@@ -47,7 +47,7 @@ type ReplaceTellers struct {
 
 // Terms returns the forced change to sign.
 func (cmd ReplaceTellers) Terms(a *command.Author) (member.ForcedChange, error) {
-	if !cmd.Force && peers.Reachable(a.View) {
+	if !cmd.Force && peers.TellersReachable(a.View) {
 		return member.ForcedChange{}, reason.New("reseat/not-needed")
 	}
 	keys, err := resolveSeats(a, cmd.Tellers, func(m member.Member) (record.Key, error) {

@@ -78,13 +78,13 @@ func abandoned(v *view.View, key record.Key) bool {
 	return !heard.IsZero() && v.Now.Sub(heard) > silentAfter && superseded(v, key)
 }
 
-// Seats resolves tellers, each given as NAME or NAME/COMPUTER, to device keys. It refuses a NAME that would
+// FindSeats resolves tellers, each given as NAME or NAME/COMPUTER, to device keys. It refuses a NAME that would
 // stand for a computer that its owner has stopped using.
-func Seats(a *command.Author, names []string) (keys []record.Key, err error) {
+func FindSeats(a *command.Author, names []string) (keys []record.Key, err error) {
 	return resolveSeats(a, names, func(m member.Member) (record.Key, error) { return findSeat(a, m) })
 }
 
-// resolveSeats is like [Seats], and calls byName for a NAME without a computer.
+// resolveSeats is like [FindSeats], and calls byName for a NAME without a computer.
 func resolveSeats(
 	a *command.Author, names []string, byName func(member.Member) (record.Key, error),
 ) ([]record.Key, error) {

@@ -41,7 +41,7 @@ func NextSeatMove(v *view.View) SeatMove {
 	switch {
 	case !seated:
 		return seatToRegain(v)
-	case passed && Misses(v):
+	case passed && MissesOwnDevice(v):
 		return SeatMove{Step: SeatBlocked, From: committed, To: seat}
 	case passed:
 		return SeatMove{Step: SeatPending, From: committed, To: seat}
@@ -50,7 +50,7 @@ func NextSeatMove(v *view.View) SeatMove {
 	switch {
 	case !ok:
 		return SeatMove{}
-	case Misses(v):
+	case MissesOwnDevice(v):
 		return SeatMove{Step: SeatBlocked, From: seat, To: next}
 	}
 	return SeatMove{Step: SeatPass, From: seat, To: next}
@@ -116,7 +116,7 @@ func lastReplacement(v *view.View) (before, after []record.Key) {
 // MissedComputer returns the user's own device if it is the only unreachable teller, and nothing can be committed
 // without it.
 func MissedComputer(v *view.View) (member.Device, bool) {
-	if away := peers.UnreachableTellers(v); len(away) == 1 && Misses(v) {
+	if away := peers.UnreachableTellers(v); len(away) == 1 && MissesOwnDevice(v) {
 		return v.State.People.Devices.Get(away[0])
 	}
 	return member.Device{}, false

@@ -33,9 +33,9 @@ func (c candidate) compare(o candidate) int {
 	)
 }
 
-// ChangeTellers says how to propose a set of tellers without the given people.
-func ChangeTellers(v *view.View, but ...record.ID) *reason.Reason {
-	seats := Suggest(v, But(but...))
+// ChangeAdvice says how to propose a set of tellers without the given people.
+func ChangeAdvice(v *view.View, but ...record.ID) *reason.Reason {
+	seats := Suggest(v, Excluding(but...))
 	if seats == nil {
 		return reason.New("tellers/nobody-else")
 	}
@@ -55,14 +55,14 @@ func Suggest(v *view.View, fits func(member.Device) bool) (keys []record.Key) {
 		}
 	}
 	slices.SortFunc(all, candidate.compare)
-	for _, c := range all[:min(len(all), max(TellersWanted, len(v.State.People.Tellers)))] {
+	for _, c := range all[:min(len(all), max(Wanted, len(v.State.People.Tellers)))] {
 		keys = append(keys, c.key)
 	}
 	return keys
 }
 
-// But returns a filter for [Suggest] that rejects the devices of the given people.
-func But(who ...record.ID) func(member.Device) bool {
+// Excluding returns a filter for [Suggest] that rejects the devices of the given people.
+func Excluding(who ...record.ID) func(member.Device) bool {
 	return func(d member.Device) bool { return !slices.Contains(who, d.Member) }
 }
 
@@ -115,7 +115,7 @@ func TooFewComputers(v *view.View) bool {
 		if len(Computers(v, m)) > 0 || !slices.ContainsFunc(m.Devices, v.Coop.IsPhone) {
 			others++
 		}
-		if others == TellersWanted {
+		if others == Wanted {
 			return false
 		}
 	}

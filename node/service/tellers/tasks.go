@@ -51,14 +51,14 @@ func seatedBy(v *view.View) record.ID {
 // their computers seldom meet, or because the always-on node confirms alone.
 func moreTellers(v *view.View) []record.Key {
 	people := v.State.People
-	if v.Sample || len(v.OftenMet) < TellersWanted || len(people.Tellers) >= TellersWanted ||
+	if v.Sample || len(v.OftenMet) < Wanted || len(people.Tellers) >= Wanted ||
 		(len(people.Tellers) == 1 && people.IsArchive(people.Tellers[0])) || tellerVoteOpen(v) {
 		return nil
 	}
 	seats := Suggest(v, func(o member.Device) bool {
 		return slices.Contains(v.OftenMet, o.Key) || slices.Contains(people.Tellers, o.Key)
 	})
-	if len(seats) < TellersWanted {
+	if len(seats) < Wanted {
 		return nil
 	}
 	return seats

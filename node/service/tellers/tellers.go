@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	// TellersWanted is how many tellers a co-op should have once it has that many members. With three, one may be
+	// Wanted is how many tellers a co-op should have once it has that many members. With three, one may be
 	// offline or lost.
-	TellersWanted = 3
+	Wanted = 3
 
 	// silentAfter is how long a teller may write nothing while others do before members are warned.
 	silentAfter = 30 * 24 * time.Hour
@@ -112,9 +112,9 @@ func Unseats(v *view.View, p proposal.Proposal) (who []record.ID) {
 // UnsyncedAfter is how long a teller may go without syncing before it warns that it may have been replaced.
 const UnsyncedAfter = 7 * 24 * time.Hour
 
-// Unsynced returns a warning if this device is a teller that the members may have replaced without its knowledge, or
-// nil. What it confirms would then be reverted, or could undo the replacement.
-func Unsynced(v *view.View) *reason.Reason {
+// UnsyncedWarning returns a warning if this device is a teller that the members may have replaced without its
+// knowledge, or nil. What it confirms would then be reverted, or could undo the replacement.
+func UnsyncedWarning(v *view.View) *reason.Reason {
 	if v.State == nil || v.Sample || v.Synced.IsZero() || v.Now.Sub(v.Synced) < UnsyncedAfter {
 		return nil
 	}

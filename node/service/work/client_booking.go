@@ -22,15 +22,15 @@ func bookedVisit(v *view.View, x sale.Sale, line int) (client.Visit, bool) {
 	return client.Visit{}, false
 }
 
-// Booked holds a customer's booking and the job suggested for it. See [FindBooking].
-type Booked struct {
+// BookingToPlan holds a customer's booking and the job suggested for it. See [FindBooking].
+type BookingToPlan struct {
 	booking  client.Booking
 	Job      PlanJob       // its title and times, and the only client with the customer's contact, if any
 	Customer view.Customer // zero if this device does not have the request
 }
 
 // FindBooking returns the first line of a sale that has yet to become a job.
-func FindBooking(v *view.View, typed string) (out Booked, err error) {
+func FindBooking(v *view.View, typed string) (out BookingToPlan, err error) {
 	x, err := view.FindSale(v.State, typed)
 	if err != nil {
 		return out, err

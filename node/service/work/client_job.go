@@ -74,8 +74,8 @@ func Visits(v *view.View, worker record.ID, first, last bank.Day) []client.Visit
 	return all
 }
 
-// Visit returns a job's visit with a [client.Visit.Date], or else the one that was moved to that day.
-func Visit(v *view.View, j client.Job, date bank.Day) (client.Visit, error) {
+// VisitOn returns a job's visit with a [client.Visit.Date], or else the one that was moved to that day.
+func VisitOn(v *view.View, j client.Job, date bank.Day) (client.Visit, error) {
 	if visit, ok := v.State.Clients.VisitOf(j, date); ok {
 		return current(v, visit), nil
 	}

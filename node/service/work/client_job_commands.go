@@ -38,7 +38,7 @@ func (cmd PlanJob) Records(a *command.Author) (all []command.Unsigned, err error
 	if cmd.Job != "" {
 		j, err = FindJob(a.View, cmd.Job)
 	} else if cmd.Booking != "" {
-		var booked Booked
+		var booked BookingToPlan
 		booked, err = FindBooking(a.View, cmd.Booking)
 		b.Booking, cmd.Title = booked.booking, cmp.Or(cmd.Title, booked.Job.Title)
 		cmd.From, cmd.Until = cmp.Or(cmd.From, booked.Job.From), cmp.Or(cmd.Until, booked.Job.Until)

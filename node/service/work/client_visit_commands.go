@@ -31,7 +31,7 @@ func (cmd JobVisit) Find(v *view.View) (client.Visit, error) {
 	if err := cmp.Or(err, badDate); err != nil {
 		return client.Visit{}, err
 	}
-	return Visit(v, j, date)
+	return VisitOn(v, j, date)
 }
 
 // ChangeVisit moves, reassigns, cancels or restores one visit, and keeps whatever it leaves out.

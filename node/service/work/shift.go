@@ -76,7 +76,8 @@ func comingShiftDates(v *view.View) (all []view.UpcomingDate) {
 	for slot := range v.State.Shifts.SignUpsOf(v.Me.ID) {
 		s, _, _ := v.State.Shifts.Find(slot.Key.Shift, slot.Key.Number)
 		if placed, _ := slot.Split(s.Places); slot.Until > now && slices.Contains(placed, v.Me.ID) {
-			all = append(all, view.DateOf("shift", slot.From, view.Item{Kind: "shift", ID: s.ID, Title: s.Title}))
+			all = append(all,
+				view.NewUpcomingDate("shift", slot.From, view.Item{Kind: "shift", ID: s.ID, Title: s.Title}))
 		}
 	}
 	return all

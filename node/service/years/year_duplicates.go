@@ -27,7 +27,7 @@ func YearDuplicates(v *view.View, y year.Year) (all []Gap) {
 	}
 	var owed debts.OwedCache
 	listed := map[bank.Key]bool{}
-	for _, u := range slices.Concat(debts.UnpaiDOfSuppliers(s), debts.UntransferredClaims(s), debts.UnpaidSales(s),
+	for _, u := range slices.Concat(debts.UnpaidOfSuppliers(s), debts.UntransferredClaims(s), debts.UnpaidSales(s),
 		debts.AllUnpaidDues(s)) {
 		if lines := debts.MaybePaid(s, &owed, u); len(lines) > 0 && (y.Contains(u.Day) || y.Contains(lines[0].Day)) {
 			sum := reason.Amount{N: lines[0].Magnitude(), Unit: u.Unit}

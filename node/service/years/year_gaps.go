@@ -270,7 +270,7 @@ func unbookedTax(v *view.View, unit string, y year.Year) int64 {
 	if from := v.State.Invoices.Tax().From; from == 0 || from > y.LastDay() {
 		return 0
 	}
-	books := tax.NewTaxBooks(v, unit)
+	books := tax.NewBooks(v, unit)
 	days := invoice.ReturnDays{Unit: unit, First: y.LastDay(), Last: y.LastDay()}
 	for _, r := range books.Returns {
 		if r.Filed.Days.First <= days.Last {

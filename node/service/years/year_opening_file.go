@@ -64,7 +64,7 @@ func warnOfBlank(names []string) []*reason.Reason {
 	}
 	const maxNameLen = 60
 	var first []string
-	for _, name := range names[:min(len(names), command.MaxNamed)] {
+	for _, name := range names[:min(len(names), command.MaxWarnings)] {
 		first = append(first, text.Begin(name, maxNameLen))
 	}
 	return []*reason.Reason{reason.New("opening/blank", len(names), first)}

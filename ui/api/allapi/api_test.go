@@ -301,8 +301,8 @@ func TestEveryRouteAnswers(t *testing.T) {
 	}
 
 	say := func(s string) *string { return &s }
-	apples := ana.do(t, market.AddListing{Listing: market.Listing{Kind: say("offer"), Title: say("Apples"), Price: say("2 hour/kg"), Tags: &[]string{"fruit"}}})
-	ana.do(t, market.EditListing{ID: apples, Listing: market.Listing{Text: say("red ones")}})
+	apples := ana.do(t, market.AddListing{ListingFields: market.ListingFields{Kind: say("offer"), Title: say("Apples"), Price: say("2 hour/kg"), Tags: &[]string{"fruit"}}})
+	ana.do(t, market.EditListing{ID: apples, ListingFields: market.ListingFields{Text: say("red ones")}})
 	same()
 	bo.do(t, market.Comment{About: apples, Text: "how many?"})
 	same()
@@ -330,11 +330,11 @@ func TestEveryRouteAnswers(t *testing.T) {
 		t.Errorf("%d of all listings found, want 1", n)
 	}
 	ana.do(t, market.ReopenListing{ID: apples})
-	file := market.Import{File: []byte("kind,title,price\noffer,Pears,1\nneed,Eggs,gift\n"), Unit: "hour"}
-	if look := ask(t, bo, marketapi.ImportRoute, marketapi.ImportRequest{Import: file, Look: true}); len(look.New) != 2 || look.IDs != nil {
+	file := market.ImportListings{File: []byte("kind,title,price\noffer,Pears,1\nneed,Eggs,gift\n"), Unit: "hour"}
+	if look := ask(t, bo, marketapi.ImportRoute, marketapi.ImportRequest{ImportListings: file, Look: true}); len(look.New) != 2 || look.IDs != nil {
 		t.Errorf("a look at an import: got %+v", look)
 	}
-	if made := ask(t, bo, marketapi.ImportRoute, marketapi.ImportRequest{Import: file}); len(made.IDs) != 2 || len(made.New) != 2 {
+	if made := ask(t, bo, marketapi.ImportRoute, marketapi.ImportRequest{ImportListings: file}); len(made.IDs) != 2 || len(made.New) != 2 {
 		t.Errorf("import: got %+v", made)
 	}
 
@@ -374,8 +374,8 @@ func TestEveryRouteAnswers(t *testing.T) {
 
 	gift := bo.do(t, payments.Pay{Who: "Ana", Amount: "3", Note: "thanks"})
 	same()
-	if s := ask(t, ana, allapi.StatusRoute, allapi.StatusRequest{}); len(s.TasksOf(payments.TaskConfirm)) != 1 || s.TasksOf(payments.TaskConfirm)[0].Payment.ID.String() != gift {
-		t.Errorf("to confirm: got %+v", s.TasksOf(payments.TaskConfirm))
+	if s := ask(t, ana, allapi.StatusRoute, allapi.StatusRequest{}); len(s.TasksOf(payments.TaskAnswerPayment)) != 1 || s.TasksOf(payments.TaskAnswerPayment)[0].Payment.ID.String() != gift {
+		t.Errorf("to confirm: got %+v", s.TasksOf(payments.TaskAnswerPayment))
 	}
 	if m, err := ana.client.Do(t.Context(), payments.Accept{Payment: gift, Note: "welcome"}); err != nil || m.Payment == nil || m.Payment.Amount != "3.00" {
 		t.Errorf("accepted: got %+v, %v", m, err)
@@ -468,7 +468,7 @@ func TestPagedRoutesReturnEachRowOnce(t *testing.T) {
 	offer := "offer"
 	for i := range 25 {
 		title := fmt.Sprintf("Thing %02d", i*7%25)
-		ana.do(t, market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title}})
+		ana.do(t, market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &title}})
 		ana.do(t, payments.Pay{Who: "treasury", Amount: "0.01"})
 	}
 	var titles []string
@@ -506,13 +506,13 @@ func TestPagedRoutesReturnEachRowOnce(t *testing.T) {
 // TestHistoryPagesEditsWithChanges checks that a listing's edits are paged, each with its changes.
 func TestHistoryPagesEditsWithChanges(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	title := func(n int) market.Listing {
+	title := func(n int) market.ListingFields {
 		offer, title := "offer", fmt.Sprint("Bread ", n)
-		return market.Listing{Kind: &offer, Title: &title}
+		return market.ListingFields{Kind: &offer, Title: &title}
 	}
-	id := ana.do(t, market.AddListing{Listing: title(0)})
+	id := ana.do(t, market.AddListing{ListingFields: title(0)})
 	for n := range 4 {
-		ana.do(t, market.EditListing{ID: id, Listing: title(n + 1)})
+		ana.do(t, market.EditListing{ID: id, ListingFields: title(n + 1)})
 	}
 	titles := func(q marketapi.HistoryRequest) []string {
 		return pages(t, ana, marketapi.HistoryRoute, q, func(a marketapi.HistoryResponse) (all []string, next string) {
@@ -536,7 +536,7 @@ func TestHistoryPagesEditsWithChanges(t *testing.T) {
 	if got := titles(q); !slices.Equal(got, want) {
 		t.Errorf("the latest first came %q, want %q", got, want)
 	}
-	other := api.Page{After: ana.do(t, market.AddListing{Listing: title(5)})}
+	other := api.Page{After: ana.do(t, market.AddListing{ListingFields: title(5)})}
 	_, err := api.Call(t.Context(), ana.client, marketapi.HistoryRoute, marketapi.HistoryRequest{ID: id, Page: other})
 	if statusOf(t, err) != words.Refused {
 		t.Errorf("behind an edit of another listing: got %v", err)
@@ -547,7 +547,7 @@ func TestHistoryPagesEditsWithChanges(t *testing.T) {
 func TestErrorsHaveStatusOfTheirKind(t *testing.T) {
 	ana, bo := startPair(t)
 	offer, title := "offer", "Apples"
-	apples := ana.do(t, market.AddListing{Listing: market.Listing{Kind: &offer, Title: &title}})
+	apples := ana.do(t, market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &title}})
 	nodetest.AwaitSame(ana.House, bo.House)
 	tests := []struct {
 		path, in string // in "": GET

@@ -146,8 +146,8 @@ func Examine(file []byte) (Audited, error) {
 	if err != nil {
 		return Audited{}, err
 	}
-	out, err := auditReport(decideapi.CommittedView(report.Coop, api.DefaultSpeaker), report, report.Subject)
-	out.Log = decideapi.AuditedLog(report, file)
+	out, err := auditReport(decideapi.CommittedPresenter(report.Coop, api.DefaultSpeaker), report, report.Subject)
+	out.Log = decideapi.AuditedMinutes(report, file)
 	return out, err
 }
 
@@ -195,10 +195,10 @@ func auditHead(pr *api.Presenter, h *history.History) Audited {
 
 func auditBooks(pr *api.Presenter, out *Audited) {
 	all, _ := api.Whole(booksapi.AccountRequest{}, func(q booksapi.AccountRequest) (booksapi.AccountsResponse, error) {
-		return booksapi.PresentAccounts(pr, q)
+		return booksapi.ListAccounts(pr, q)
 	}) // these fail only for an unknown name, and none is given
 	lines, _ := api.Whole(booksapi.BudgetsRequest{}, func(q booksapi.BudgetsRequest) (booksapi.BudgetsResponse, error) {
-		return booksapi.PresentBudgets(pr, q)
+		return booksapi.ListBudgets(pr, q)
 	})
 	out.Accounts, out.Budgets, out.Payments = &all, lines.Budgets, allPayments(pr)
 }
@@ -237,7 +237,7 @@ func auditedRecord(c *coop.Coop, id string) (*computerapi.Signed, error) {
 	if err != nil {
 		return nil, err
 	}
-	shown := computerapi.SignedRecord(pr, computer.SignedRecord(pr.View, []record.ID{found})[0])
+	shown := computerapi.PresentSigned(pr, computer.SignedRecords(pr.View, []record.ID{found})[0])
 	return &shown, nil
 }
 

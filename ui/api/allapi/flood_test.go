@@ -42,7 +42,7 @@ func (f flood) Records(*command.Author) (all []command.Unsigned, _ error) {
 func TestCommentFloodBuriesNobody(t *testing.T) {
 	ana, bo := startPair(t)
 	kind, title := "offer", "Bread"
-	id := ana.do(t, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
+	id := ana.do(t, market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title}})
 	ana.do(t, market.Comment{About: id, Text: "still warm"})
 	nodetest.AwaitSame(ana.House, bo.House)
 	about, _ := record.ParseID(id)
@@ -180,11 +180,11 @@ func TestNobodyBuriesOthers(t *testing.T) {
 	bo.Sleep(48 * time.Hour)
 	late := bo.do(t, decide.OpenProposal{Title: "Ahead"})
 	kind, title := "offer", "Ahead"
-	bo.do(t, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
+	bo.do(t, market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title}})
 	nodetest.AwaitSame(ana.House, bo.House)
 	mine := ana.do(t, decide.OpenProposal{Title: "Ana's"})
 	title = "Bread"
-	ana.do(t, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
+	ana.do(t, market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title}})
 
 	s := ask(t, ana, allapi.StatusRoute, allapi.StatusRequest{})
 	if len(s.TasksOf(decide.TaskVote)) < 2 || s.TasksOf(decide.TaskVote)[1].Proposal.ID.String() != mine || s.MoreTasks["vote"] != 3 || s.MoreTasks["confirm"] != 1 {

@@ -17,36 +17,36 @@ func TestFromHomeGivesTheStepThatHelps(t *testing.T) {
 		health     computer.Health
 		code, step string
 	}{
-		"alone":            {reach.Status{Peers: peer(reach.NoNote)}, computer.Unknown, "afar/nobody", ""},
-		"in the same room": {reach.Status{Peers: peer(reach.Nearby)}, computer.Unknown, "afar/nobody", ""},
-		"connected":        {reach.Status{Peers: peer(reach.Direct)}, computer.Well, "afar/connected", ""},
+		"alone":            {reach.Status{Peers: peer(reach.NoNote)}, computer.HealthUnknown, "afar/nobody", ""},
+		"in the same room": {reach.Status{Peers: peer(reach.Nearby)}, computer.HealthUnknown, "afar/nobody", ""},
+		"connected":        {reach.Status{Peers: peer(reach.Direct)}, computer.HealthGood, "afar/connected", ""},
 		"relayed": {
-			reach.Status{ChangesPorts: true, Peers: peer(reach.Relayed)}, computer.Well, "afar/connected", "",
+			reach.Status{ChangesPorts: true, Peers: peer(reach.Relayed)}, computer.HealthGood, "afar/connected", "",
 		},
 		"symmetric, away": {
 			reach.Status{ChangesPorts: true, Port: reach.PortAway},
-			computer.Unknown, "afar/strict-router", "afar/step-call-home",
+			computer.HealthUnknown, "afar/strict-router", "afar/step-call-home",
 		},
 		"symmetric, no UPnP": {
 			reach.Status{ChangesPorts: true, Port: reach.PortRefused},
-			computer.Unknown, "afar/strict-router", "afar/step-upnp",
+			computer.HealthUnknown, "afar/strict-router", "afar/step-upnp",
 		},
 		"behind the provider's NAT": {
 			reach.Status{Port: reach.PortShared, Peers: peer(reach.PortsVary)},
-			computer.Unknown, "afar/blocked", "afar/step-others",
+			computer.HealthUnknown, "afar/blocked", "afar/step-others",
 		},
 		"connected, and another computer is off": {
 			reach.Status{Peers: []reach.Peer{{Way: reach.Direct}, {Way: reach.PortsVary}}},
-			computer.Well, "afar/connected", "",
+			computer.HealthGood, "afar/connected", "",
 		},
-		"no answer": {reach.Status{Peers: peer(reach.Unanswered)}, computer.Unknown, "afar/no-answer", ""},
+		"no answer": {reach.Status{Peers: peer(reach.Unanswered)}, computer.HealthUnknown, "afar/no-answer", ""},
 		"behind one router": {
 			reach.Status{Peers: []reach.Peer{{Way: reach.Unanswered, SameAddress: true}}},
-			computer.Unknown, "afar/same-address", "",
+			computer.HealthUnknown, "afar/same-address", "",
 		},
 	} {
 		c.status.State = reach.Listed
-		health, says := computer.FromHome(c.status)
+		health, says := computer.FromHomeStatus(c.status)
 		if health != c.health || says.Code != c.code || !strings.Contains(says.Error(), c.step) {
 			t.Errorf("%s: got %v, with the health %d", name, says, health)
 		}
@@ -58,13 +58,13 @@ func TestOnlyAReachedComputerIsCalledReachable(t *testing.T) {
 		for _, reached := range []time.Time{{}, time.Unix(1, 0)} {
 			s := reach.Status{State: reach.Listed, Port: port, ReachedNearby: time.Unix(1, 0), ReachedFromAfar: reached}
 			wantWell := func(health computer.Health, says *reason.Reason) {
-				if (health == computer.Well) == reached.IsZero() {
+				if (health == computer.HealthGood) == reached.IsZero() {
 					t.Errorf("port %s, reached at %v: got %v, with the health %d", port, reached, says, health)
 				}
 			}
-			wantWell(computer.Router(s))
-			wantWell(computer.Relay(s, []string{"/ip4/192.168.1.5/tcp/4001"}))
-			wantWell(computer.Relay(s, []string{"/dns/coop.test/tcp/4001"}))
+			wantWell(computer.RouterStatus(s))
+			wantWell(computer.RelayStatus(s, []string{"/ip4/192.168.1.5/tcp/4001"}))
+			wantWell(computer.RelayStatus(s, []string{"/dns/coop.test/tcp/4001"}))
 		}
 	}
 }

@@ -40,14 +40,14 @@ func TestRoutesWithOneResponseAreScreenedAlike(t *testing.T) {
 	screened := map[reflect.Type]string{}
 	for _, e := range allapi.Reference() {
 		if e.Screened {
-			screened[e.Answer] = e.Path
+			screened[e.Response] = e.Path
 		}
 	}
 	if len(screened) < 29 {
 		t.Errorf("only %d types of response are screened", len(screened))
 	}
 	for _, e := range allapi.Reference() {
-		if other, ok := screened[e.Answer]; ok && !e.Screened {
+		if other, ok := screened[e.Response]; ok && !e.Screened {
 			t.Errorf("%s has no Screen, although %s has one for the same response", e.Path, other)
 		}
 	}

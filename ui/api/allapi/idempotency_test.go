@@ -31,7 +31,7 @@ func TestRepeatedRequestRunsOnce(t *testing.T) {
 	offer, eggs := "offer", "Eggs"
 	commands := []command.Command{
 		payments.Pay{Who: "treasury", Amount: "1"},
-		market.AddListing{Listing: market.Listing{Kind: &offer, Title: &eggs}},
+		market.AddListing{ListingFields: market.ListingFields{Kind: &offer, Title: &eggs}},
 		decide.DraftProposal{Title: "Tea", Text: "At five"},
 		decide.OpenProposal{Title: "Tea at five"},
 		decide.OpenProposal{Title: "Tea at six", Text: "Why not", Effects: []string{"bylaw:quorum=40"}},
@@ -55,7 +55,7 @@ func TestRepeatedRequestRunsOnce(t *testing.T) {
 				t.Errorf("round %d: %T answers %s, first %s", round, cmd, got.IDs, made[i].IDs)
 			}
 		}
-		file := marketapi.ImportRequest{Import: market.Import{File: []byte("title,kind\nBread,offer\nMilk,offer\n")}}
+		file := marketapi.ImportRequest{ImportListings: market.ImportListings{File: []byte("title,kind\nBread,offer\nMilk,offer\n")}}
 		if _, err := api.Call(api.WithOnce(t.Context(), "file"), s.client, marketapi.ImportRoute, file); err != nil {
 			t.Fatal(err)
 		}

@@ -25,7 +25,7 @@ func TestListingsAreSortedFilteredAndCounted(t *testing.T) {
 		{ana, "Cake", "Bakery", "10 euro"}, {ana, "Bread", "Bakery", "2.5 euro"}, {bo, "Rolls", "bakery", "9 euro"},
 		{bo, "Apples", "Fruit", "gift"}, {bo, "Drill", "", "swap"}, {ana, "Lesson", "", "1 hour"},
 	} {
-		l.by.do(t, market.AddListing{Listing: market.Listing{
+		l.by.do(t, market.AddListing{ListingFields: market.ListingFields{
 			Kind: new("offer"), Title: &l.title, Category: &l.category, Price: &l.price,
 		}})
 		l.by.Sleep(time.Second) // so that no two have the same time
@@ -97,7 +97,7 @@ func TestPricesAreComparedForTheSameQuantity(t *testing.T) {
 		"Oil": "2 euro/250ml", "Milk": "3 euro/litre", "Cake": "9 euro", "Herbs": "5 euro/bunch",
 		"Figs": "3 euro/500 grammes", "Juice": "5 euro/2 ltr",
 	} {
-		ana.do(t, market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &title, Price: &price}})
+		ana.do(t, market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: &title, Price: &price}})
 	}
 	var titles []string
 	for _, l := range ask(t, ana, marketapi.ListingsRoute, marketapi.ListingsRequest{Sort: marketapi.SortPrice}).Listings {

@@ -104,7 +104,7 @@ func (s *spec) document() object {
 	paths := object{}
 	for _, r := range allapi.Reference() {
 		answer, media := "the response", "application/json"
-		if r.Goes {
+		if r.Streams {
 			answer, media = "one object per line, for as long as the client listens", "application/jsonl"
 		}
 		file := object{"application/octet-stream": object{"schema": object{"type": "string", "format": "binary"}}}
@@ -112,24 +112,24 @@ func (s *spec) document() object {
 		if r.File && !r.Acts {
 			answer, content = "the file; the header "+api.RecordsHeader+" gives its number of records", file
 		} else {
-			content[media] = object{"schema": s.schemaOf(r.Answer)}
+			content[media] = object{"schema": s.schemaOf(r.Response)}
 		}
 		call := object{"summary": r.Does, "responses": object{
 			"200":     object{"description": answer, "content": content},
 			"default": object{"description": "an error", "content": object{"application/json": object{"schema": s.schemaOf(reflect.TypeFor[api.Error]())}}},
 		}}
 		if r.Acts && r.File {
-			call["requestBody"], call["parameters"] = object{"content": file}, s.parameters(r.Type)
+			call["requestBody"], call["parameters"] = object{"content": file}, s.parameters(r.Request)
 			paths[api.Base+r.Path] = object{"post": call}
 			continue
 		}
 		if r.Acts {
-			call["requestBody"] = object{"content": object{"application/json": object{"schema": s.schemaOf(r.Type)}}}
+			call["requestBody"] = object{"content": object{"application/json": object{"schema": s.schemaOf(r.Request)}}}
 			paths[api.Base+r.Path] = object{"post": call}
 			continue
 		}
 		if len(r.Fields) > 0 {
-			call["parameters"] = s.parameters(r.Type)
+			call["parameters"] = s.parameters(r.Request)
 		}
 		paths[api.Base+r.Path] = object{"get": call}
 	}

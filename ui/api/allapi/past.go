@@ -123,18 +123,18 @@ func readImportedHistory(s *api.Server, file []byte) (out PastResponse, err erro
 	case err != nil:
 		return out, reason.New("past/unsound", err)
 	}
-	pr := decideapi.CommittedView(report.Coop, s.PlainSpeaker)
+	pr := decideapi.CommittedPresenter(report.Coop, s.PlainSpeaker)
 	people, _ := api.Whole(peopleapi.MembersRequest{Gone: true},
 		func(q peopleapi.MembersRequest) (peopleapi.MembersResponse, error) {
-			return peopleapi.PresentMembers(pr, q)
+			return peopleapi.ListMembers(pr, q)
 		}) // these queries name nothing, so they cannot fail
 	proposals, _ := api.Whole(decideapi.ProposalsRequest{},
 		func(q decideapi.ProposalsRequest) (decideapi.ProposalsResponse, error) {
-			return decideapi.PresentProposals(pr, q)
+			return decideapi.ListProposals(pr, q)
 		})
 	listings, _ := api.Whole(marketapi.ListingsRequest{All: true},
 		func(q marketapi.ListingsRequest) (marketapi.ListingsResponse, error) {
-			return marketapi.PresentListings(pr, q)
+			return marketapi.ListListings(pr, q)
 		})
 	out = PastResponse{People: people.Members, Proposals: proposals.Proposals, Listings: listings.Listings}
 	for i, p := range out.Proposals {

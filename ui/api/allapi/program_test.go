@@ -13,7 +13,7 @@ import (
 )
 
 func TestNodeOfAnotherVersionIsRefused(t *testing.T) {
-	current := api.Begin(words.English, api.Process{})
+	current := api.HandlerWithoutNode(words.English, api.Process{})
 	for name, c := range map[string]struct {
 		node    http.Handler
 		refused bool

@@ -46,7 +46,7 @@ func TestAnotherNodeDerivesSameReminders(t *testing.T) {
 		device, ignored := bo.See().Device, service.Ignored(bo.See())
 		derived := nodetest.Ask(ana, func(v *view.View) []reminder.Item {
 			v.Now = now
-			return reminderItems(service.OfDevice(v, device, ignored), zone)
+			return reminderItems(service.ViewOfDevice(v, device, ignored), zone)
 		})
 		for _, item := range derived {
 			if text += fmt.Sprintln(item.Topic, item.Text); item.Topic == reminder.Orders {
@@ -112,7 +112,7 @@ func TestRemindersNeedNoOwnersDevice(t *testing.T) {
 	topics := nodetest.Ask(ana, func(v *view.View) map[string]int {
 		topics := map[string]int{}
 		for device := range v.State.People.Devices.All() {
-			other := service.OfDevice(v, device, nil)
+			other := service.ViewOfDevice(v, device, nil)
 			for _, item := range reminderItems(other, time.UTC) {
 				topics[item.Topic]++
 			}

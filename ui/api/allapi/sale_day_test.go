@@ -123,7 +123,7 @@ func TestUndoneTickKeepsCashPaidInAdvance(t *testing.T) {
 	for sale, want := range map[string]string{early: "0", late: "150"} {
 		k.ana.Does(sales.ReopenSale{Sale: sale})
 		x, _ := view.FindSale(k.ana.See().State, sale)
-		k.wantBilled("what is due", debts.StillDue(k.ana.See().State, x), want)
+		k.wantBilled("what is due", debts.DueForSale(k.ana.See().State, x), want)
 	}
 }
 
@@ -167,7 +167,7 @@ func TestUndoneSecondTickTakesBackOnlyItsCash(t *testing.T) {
 	for _, want := range []string{"[150 true]", "[150 false]"} {
 		k.ana.Does(sales.ReopenSale{Sale: sold})
 		x, _ := view.FindSale(k.ana.See().State, sold)
-		k.wantBilled("due and handed over", []any{debts.StillDue(k.ana.See().State, x), x.Closed != 0}, want)
+		k.wantBilled("due and handed over", []any{debts.DueForSale(k.ana.See().State, x), x.Closed != 0}, want)
 	}
 }
 
@@ -196,7 +196,7 @@ func TestReservedLeftoversYieldToEarlierOrders(t *testing.T) {
 	var due []int64
 	for _, sold := range sales {
 		x, _ := view.FindSale(k.ana.See().State, sold)
-		due = append(due, debts.StillDue(k.ana.See().State, x))
+		due = append(due, debts.DueForSale(k.ana.See().State, x))
 	}
 	k.wantBilled("due", due, "[150 150 0]")
 }

@@ -47,7 +47,7 @@ func (h *shopHost) orderRye(name string) (key string) {
 	key = rand.Text()
 	h.view(func(pr *api.Presenter) {
 		rye, _ := sales.FindProduct(sales.PublicProducts(pr.State, pr.Now), "Rye", func(p sales.Product) bool { return sales.Sells(pr.View, p) })
-		sealed, _ := customer.Seal(pr.View, view.Request{Items: []view.SaleItem{{Product: rye.Key, Quantity: 4}},
+		sealed, _ := customer.Seal(pr.View, view.CustomerRequest{Items: []view.SaleItem{{Product: rye.Key, Quantity: 4}},
 			Customer: view.Customer{Name: name, Contact: "z@example.org", Note: "No bag"}, Language: "en", Receipt: key})
 		_ = h.Add(sealed)
 	})
@@ -186,7 +186,7 @@ func TestEachPickupDayIsItsOwnRequest(t *testing.T) {
 	h.do(h.ana, orders.EditOrder{Order: h.openRyeOrder(), Pickup: new("2099-05-15T16:00:00Z")})
 	h.do(h.ana, orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Mill"}, Pickup: "2099-05-16T07:00:00Z"})
 	h.view(func(pr *api.Presenter) {
-		var r view.Request
+		var r view.CustomerRequest
 		for _, p := range sales.PublicProducts(pr.State, pr.Now) {
 			r.Items = append(r.Items, view.SaleItem{Product: p.Key, Quantity: 1})
 		}
@@ -272,7 +272,7 @@ func TestRequestIsAcceptedWithoutWhatSoldOut(t *testing.T) {
 	h.do(h.ana, orders.StockShelf{Unit: "euro", Items: []orders.ShelfItem{{Name: "Jam", Price: "3", Add: "1"}}})
 	key := rand.Text()
 	h.view(func(pr *api.Presenter) {
-		r := view.Request{Customer: view.Customer{Name: "Zoe"}, Language: "en", Receipt: key}
+		r := view.CustomerRequest{Customer: view.Customer{Name: "Zoe"}, Language: "en", Receipt: key}
 		for _, title := range []string{"Jam", "Rye"} {
 			p, _ := sales.FindProduct(sales.PublicProducts(pr.State, pr.Now), title, func(p sales.Product) bool { return sales.Sells(pr.View, p) })
 			r.Items = append(r.Items, view.SaleItem{Product: p.CartKey, Quantity: 1})

@@ -57,7 +57,7 @@ func (h *shopHost) restart() {
 // seal returns an order for some bottles of oil.
 func (h *shopHost) seal(bottles int64, contact string) []customer.Envelope {
 	return nodetest.Ask(h.ana, func(v *view.View) []customer.Envelope {
-		sealed, _ := customer.Seal(v, view.Request{
+		sealed, _ := customer.Seal(v, view.CustomerRequest{
 			Items:    []view.SaleItem{{Product: sales.PublicProducts(v.State, v.Now)[0].Key, Quantity: bottles}},
 			Customer: view.Customer{Name: "Zelda Quill", Contact: contact}, Language: "de",
 		})

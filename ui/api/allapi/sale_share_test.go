@@ -58,7 +58,7 @@ func TestMembersAndCustomersPayTheSameForABooking(t *testing.T) {
 	t.Parallel()
 	c, ana, bo := newSellers(t)
 	for per, want := range map[string]string{"night": "300 3.00 0 0", "day": "400 4.00 0 0", "weekend": "100 1.00 1 1"} {
-		id := c.do(c.ana, market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: &per, Price: new("1 euro/" + per)}})
+		id := c.do(c.ana, market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: &per, Price: new("1 euro/" + per)}})
 		c.do(c.ana, market.SetStock{Listing: id, Mode: "bookable"})
 		c.do(c.ana, sales.PublishListings{Listings: []string{id}})
 		asked, refused := bo.client.Do(t.Context(), market.RequestDeal{Listing: id, From: "2090-05-10", Until: "2090-05-13"})

@@ -110,7 +110,7 @@ func TestSoldBookingReachesAccounts(t *testing.T) {
 	t.Parallel()
 	c, ana, bo := newSellers(t)
 	c.decide("levy:Fee,trade,10% euro")
-	repair := c.do(c.bo, market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Repair"), Price: new("10 euro/hour")}})
+	repair := c.do(c.bo, market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Repair"), Price: new("10 euro/hour")}})
 	c.do(c.bo, market.SetStock{Listing: repair, Mode: "bookable"})
 	mine := func() []ordersapi.Product {
 		return askBank(bo, ordersapi.ProductsRoute, ordersapi.ProductsRequest{Mine: true}).Products

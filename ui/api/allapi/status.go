@@ -211,11 +211,11 @@ func getStatus(pr *api.Presenter, q StatusRequest) (Status, error) {
 	}
 	out.FilesTravel = pr.FilesTravel
 	if pr.Folder.Path != "" {
-		out.Folder = new(computerapi.SharedFolder(pr))
+		out.Folder = new(computerapi.PresentSharedFolder(pr))
 	}
 	if !out.Joined {
 		out.VerificationCode = pr.VerificationCode()
-		out.Joining = computerapi.Joining(pr)
+		out.Joining = computerapi.JoinDelayReason(pr)
 	}
 	if pr.State != nil && pr.Known {
 		fillStatus(pr, &out, q)
@@ -279,19 +279,19 @@ func fillSync(pr *api.Presenter, out *Status) {
 	out.ByFile = pr.ByFile
 	out.Arrived = pr.ArrivedRecords()
 	out.Handover = pr.Localize(tellers.HandoverBlocked(pr.View))
-	out.Solitary = peers.Solitary(pr.View) && !slices.ContainsFunc(pr.Own().Me.Devices, func(key record.Key) bool {
+	out.Solitary = peers.IsOnlyUser(pr.View) && !slices.ContainsFunc(pr.Own().Me.Devices, func(key record.Key) bool {
 		return key != pr.Device && pr.State.People.Stands(key)
 	})
 	out.Advice = pr.Localize(tellers.Advice(pr.View))
-	out.Stuck = pr.Localize(tellers.Stuck(pr.View))
+	out.Stuck = pr.Localize(tellers.StuckAdvice(pr.View))
 	out.OutOfReach = pr.Localize(peers.OutOfReach(pr.View))
-	out.ForcedChanges, out.Heard = computerapi.TellerReplacements(pr), pr.Localize(peers.HeardOf(pr.View))
+	out.ForcedChanges, out.Heard = computerapi.TellerReplacements(pr), pr.Localize(peers.ActivitySummary(pr.View))
 	out.Trip = computerapi.NextTrip(pr)
 	out.HostAway = pr.Localize(computer.HostAway(pr.View))
-	kept := peers.Kept(pr.View)
+	kept := peers.Unshared(pr.View)
 	out.Kept, out.Backup = len(kept), pr.Localize(computer.BackupDue(pr.View, kept))
 	out.Undelivered = len(peers.Undelivered(pr.View))
-	if apart := peers.Apart(pr.View); !apart.IsZero() {
+	if apart := peers.OfflineSince(pr.View); !apart.IsZero() {
 		out.Alone = api.OptionalTime(apart.UnixMilli())
 	}
 }

@@ -100,8 +100,8 @@ func (c fullCoop) payAnotherCoop() {
 
 func (c fullCoop) trade() {
 	offer := func(name string) string {
-		fields := market.Listing{Kind: new("offer"), Title: &name, Price: new("4 euro")}
-		return c.do(c.ana, market.AddListing{Listing: fields})
+		fields := market.ListingFields{Kind: new("offer"), Title: &name, Price: new("4 euro")}
+		return c.do(c.ana, market.AddListing{ListingFields: fields})
 	}
 	bread := offer("Bread")
 	c.do(c.ana, market.CloseListing{ID: offer("Quinces")})

@@ -116,7 +116,7 @@ func TestEverySubjectIsCovered(t *testing.T) {
 	left := LeftBehind(api.Predecessor{State: state, Now: ana.Now(), Carries: successor.ScopeOf(state)})
 
 	for _, table := range allTables() {
-		rows := readTable(t, client, table.Name, api.PageMost)
+		rows := readTable(t, client, table.Name, api.MaxPageSize)
 		if len(rows) == 0 {
 			t.Errorf("%s has no rows: give coopWithEverything some", table.Name)
 		}

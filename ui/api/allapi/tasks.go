@@ -94,10 +94,10 @@ func presentTask(pr *api.Presenter, kind view.TaskKind, t view.Task) Task {
 		out.Payment = new(pr.Payment(*t.Payment))
 	}
 	if t.Join != nil {
-		out.Newcomer = new(peopleapi.JoinRequest(pr, *t.Join))
+		out.Newcomer = new(peopleapi.PresentJoinRequest(pr, *t.Join))
 	}
 	if t.Carried != nil {
-		out.Newcomer = new(peopleapi.ForwardedRequest(pr, *t.Carried))
+		out.Newcomer = new(peopleapi.PresentForwardedRequest(pr, *t.Carried))
 	}
 	if t.Listing != nil {
 		out.Listing = new(marketapi.PresentListing(pr, *t.Listing))

@@ -68,7 +68,7 @@ func TestTasksAreLimitedByKind(t *testing.T) {
 			t.Errorf("task %d is %+v, want an undismissible vote", i, task)
 		}
 	}
-	if task := wantTasks(t, bo, payments.TaskConfirm, "Ana requested 2.00")[0]; task.Payment.Amount != "2.00" {
+	if task := wantTasks(t, bo, payments.TaskAnswerPayment, "Ana requested 2.00")[0]; task.Payment.Amount != "2.00" {
 		t.Errorf("got the payment %+v", task.Payment)
 	}
 	for _, key := range []string{"", "aaaa", votes[0].Proposal.ID.String()} {
@@ -326,7 +326,7 @@ func TestTellerIsPingedBeforeOfflineLimit(t *testing.T) {
 	chi.Await("Bo is connected", func(v *view.View) bool { return peers.Connected(v, bo.See().Device) })
 	bo.Await("Chi is connected", func(v *view.View) bool { return peers.Connected(v, chi.See().Device) })
 	nodetest.AwaitSame(ana, bo, chi.House)
-	if nodetest.Ask(chi.House, peers.Reachable) {
+	if nodetest.Ask(chi.House, peers.TellersReachable) {
 		t.Fatal("the teller counts as reachable before the ping")
 	}
 	ctx := api.WithOnce(t.Context(), "one key")
@@ -346,9 +346,9 @@ func TestLargeImportKeepsOlderNotifications(t *testing.T) {
 	ana, bo := startPair(t)
 	ana.do(t, payments.Pay{Who: "Bo", Amount: "1"})
 	nodetest.AwaitSame(ana.House, bo.House)
-	rows := make([]market.Listing, 2100)
+	rows := make([]market.ListingFields, 2100)
 	for i := range rows {
-		rows[i] = market.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Rice ", i))}
+		rows[i] = market.ListingFields{Kind: new("offer"), Title: new(fmt.Sprint("Rice ", i))}
 	}
 	bo.Does(market.BringListings{Listings: rows})
 	notifications := ask(t, bo, allapi.NotificationsRoute, none).Notifications

@@ -142,7 +142,7 @@ func (l *larder) checkBalances() {
 // checkReturns compares the filed returns with one for the whole time, and that with what the members have paid.
 func (l *larder) checkReturns() {
 	nodetest.Ask(l.ana, func(v *view.View) any {
-		books := tax.NewTaxBooks(v, "euro")
+		books := tax.NewBooks(v, "euro")
 		var filed, paid, taxed int64
 		var sales []invoice.Taxed
 		for _, r := range books.Returns {

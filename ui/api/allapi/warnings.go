@@ -34,7 +34,7 @@ func warn(pr *api.Presenter, cmd command.Command, doubts []*reason.Reason, out *
 	if len(out.IDs) > 0 {
 		addWarnings(pr, out)
 		out.ID = pr.State.Orders.OpenedBy(out.ID) // the next order of a series has an ID of its own
-		if why := tellers.Unsynced(pr.Own()); why != nil {
+		if why := tellers.UnsyncedWarning(pr.Own()); why != nil {
 			out.Warnings = append(out.Warnings, pr.Localize(why))
 		}
 	}
@@ -186,7 +186,7 @@ func warnOfSale(pr *api.Presenter, cmd command.Command, out *api.CommandResult) 
 		}
 	case sales.PaySale:
 		x, _ := view.FindSale(pr.State, cmd.Sale)
-		if due := debts.StillDue(pr.State, x); due < 0 && !cmd.Refund {
+		if due := debts.DueForSale(pr.State, x); due < 0 && !cmd.Refund {
 			all = append(all, reason.New("sale/more-than-due", reason.Amount{N: -due, Unit: x.Unit}))
 		}
 	case sales.RepriceSale:
@@ -209,7 +209,7 @@ func warnOfSale(pr *api.Presenter, cmd command.Command, out *api.CommandResult) 
 		x, _ := view.FindSale(pr.State, cmd.Sale)
 		if x.Status == sale.Completed {
 			all = append(all, reason.New("sale/only-cash-undone"))
-		} else if paid := x.Amount - debts.StillDue(pr.State, x); paid > 0 {
+		} else if paid := x.Amount - debts.DueForSale(pr.State, x); paid > 0 {
 			all = append(all, reason.New("sale/payment-stays", reason.Amount{N: paid, Unit: x.Unit}))
 		}
 	}

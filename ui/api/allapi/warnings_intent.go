@@ -81,11 +81,11 @@ func doubtsBefore(ctx context.Context, s *api.Server, cmd command.Command) (all 
 	var find func(*view.View) []*reason.Reason
 	switch cmd := cmd.(type) {
 	case payments.EnterSlips:
-		find = func(v *view.View) []*reason.Reason { return booksapi.DoubtEntered(v, cmd) }
+		find = func(v *view.View) []*reason.Reason { return booksapi.DoubtEnteredSlips(v, cmd) }
 	case payments.AcceptSlips:
-		find = func(v *view.View) []*reason.Reason { return booksapi.DoubtAccepted(v, cmd.Payments...) }
+		find = func(v *view.View) []*reason.Reason { return booksapi.DoubtAcceptedSlips(v, cmd.Payments...) }
 	case payments.Accept:
-		find = func(v *view.View) []*reason.Reason { return booksapi.DoubtAccepted(v, cmd.Payment) }
+		find = func(v *view.View) []*reason.Reason { return booksapi.DoubtAcceptedSlips(v, cmd.Payment) }
 	case market.ReceiveDeal:
 		find = func(v *view.View) []*reason.Reason {
 			if x, err := view.FindDeal(v.State, cmd.Deal); err == nil {

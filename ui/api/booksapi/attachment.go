@@ -174,7 +174,7 @@ func listAttachments(pr *api.Presenter, q AttachmentsRequest) (out AttachmentsRe
 	}
 	for doc := range pr.State.WithFiles() {
 		if matches(doc.ID) {
-			page.Offer(api.RankedID{Rank: doc.Created, Id: doc.ID})
+			page.Offer(api.RankedID{Rank: doc.Created, ID: doc.ID})
 		}
 	}
 	out.Attachments, out.Next = api.ConvertRanked(page, func(id record.ID) Attachment {

@@ -229,7 +229,7 @@ func listBookEntries(pr *api.Presenter, q BookEntriesRequest) (out BookEntriesRe
 	out = BookEntriesResponse{Corrections: []EntryCorrection{}, MayEnter: pr.Me.Holds(member.Treasurer)}
 	s, words := &pr.State.Bank, strings.Fields(text.Fold(q.Search))
 	matches := entryMatcher(pr, words)
-	offer := func(id record.ID, day bank.Day) { page.Offer(api.RankedID{Rank: int64(day), Id: id}) }
+	offer := func(id record.ID, day bank.Day) { page.Offer(api.RankedID{Rank: int64(day), ID: id}) }
 	api.OfferRanked(page, entriesByDay(pr), func(id record.ID) bool {
 		e, _ := s.Entries.Get(id)
 		return len(words) == 0 || matches(e.Document, category.Split{{Category: e.Debit}, {Category: e.Credit}})
@@ -266,7 +266,7 @@ func entriesByDay(pr *api.Presenter) []api.RankedID {
 	return view.Derive(pr.View, "entries by day", all.Identity(), func() (rows []api.RankedID) {
 		for id, e := range all.All() {
 			if e.Status != bank.StatusDiscarded {
-				rows = append(rows, api.RankedID{Rank: int64(e.Day), Id: id})
+				rows = append(rows, api.RankedID{Rank: int64(e.Day), ID: id})
 			}
 		}
 		slices.SortFunc(rows, api.RankedID.Compare)

@@ -79,8 +79,8 @@ type (
 	}
 )
 
-// PresentAccounts returns the balances of one owner or a page of all.
-func PresentAccounts(pr *api.Presenter, q AccountRequest) (out AccountsResponse, err error) {
+// ListAccounts returns the balances of one owner or a page of all.
+func ListAccounts(pr *api.Presenter, q AccountRequest) (out AccountsResponse, err error) {
 	out.Balances = []Balance{}
 	if q.Who != "" {
 		who, err := view.FindAccount(pr.State, q.Who)
@@ -160,8 +160,8 @@ func lastMovement(pr *api.Presenter, k ledger.AccountKey) *time.Time {
 	return api.OptionalTime(last.Time)
 }
 
-// PresentBudgets returns a page of budget lines, grouped by proposal.
-func PresentBudgets(pr *api.Presenter, q BudgetsRequest) (out BudgetsResponse, err error) {
+// ListBudgets returns a page of budget lines, grouped by proposal.
+func ListBudgets(pr *api.Presenter, q BudgetsRequest) (out BudgetsResponse, err error) {
 	out.Budgets = []Budget{}
 	who := pr.State.People.Coop
 	if q.Who != "" {

@@ -20,11 +20,11 @@ var paymentCommands = []api.CommandSpec{
 
 // The endpoints for accounts, budgets and payments.
 var (
-	AccountsRoute = api.DeclareQuery(PresentAccounts, api.Route[AccountRequest, AccountsResponse]{
+	AccountsRoute = api.DeclareQuery(ListAccounts, api.Route[AccountRequest, AccountsResponse]{
 		Path: "accounts", Guests: true, Screen: screenAccounts,
 		Does: "list balances",
 	})
-	BudgetsRoute = api.DeclareQuery(PresentBudgets, api.Route[BudgetsRequest, BudgetsResponse]{
+	BudgetsRoute = api.DeclareQuery(ListBudgets, api.Route[BudgetsRequest, BudgetsResponse]{
 		Path: "budgets",
 		Does: "list approved expenses and how much of each is paid",
 	})

@@ -91,7 +91,7 @@ func getStatement(pr *api.Presenter, q StatementRequest) (out StatementResponse,
 	out = StatementResponse{
 		Who: pr.Who(who), Unit: unit.Code, Before: amount(sums.before), After: amount(sums.after), In: amount(sums.in),
 		Out: amount(sums.out), Final: amount(sums.before + sums.in - sums.out),
-		Movements: []api.Movement{}, Pending: []api.Payment{}, Heard: pr.Localize(peers.HeardOf(pr.View)),
+		Movements: []api.Movement{}, Pending: []api.Payment{}, Heard: pr.Localize(peers.ActivitySummary(pr.View)),
 	}
 	if q.After == 0 {
 		for _, p := range pr.State.Ledger.Pending(who) {
@@ -108,7 +108,8 @@ func getStatement(pr *api.Presenter, q StatementRequest) (out StatementResponse,
 	}
 	sortable := q.With == "" && !q.Latest && !q.Daily
 	if q.ByDay && sortable {
-		if all, more := movements(pr, account, during, sums, with, StatementRequest{Limit: api.PageMost}); more == 0 {
+		all, more := movements(pr, account, during, sums, with, StatementRequest{Limit: api.MaxPageSize})
+		if more == 0 {
 			sortByDay(pr, account, sums.before, all)
 			all = all[slices.IndexFunc(all, func(m api.Movement) bool { return m.Number == q.After })+1:]
 			if out.Movements = all[:min(len(all), api.PageSize(q.Limit))]; len(out.Movements) < len(all) {

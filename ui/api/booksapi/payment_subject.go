@@ -44,7 +44,7 @@ func LedgerSubject() api.Subject {
 var accountColumn = api.ColumnSpec{Name: "account", Title: "Account"}
 
 func balanceRows(pr *api.Presenter, p *api.RowPage) error {
-	out, err := PresentAccounts(pr, AccountRequest{Page: p.Page})
+	out, err := ListAccounts(pr, AccountRequest{Page: p.Page})
 	return api.AddPage(p, out.Balances, out.Next, err)
 }
 
@@ -61,7 +61,7 @@ func paymentRows(pr *api.Presenter, p *api.RowPage) error {
 }
 
 func budgetRows(pr *api.Presenter, p *api.RowPage) error {
-	out, err := PresentBudgets(pr, BudgetsRequest{Page: p.Page})
+	out, err := ListBudgets(pr, BudgetsRequest{Page: p.Page})
 	return api.AddPage(p, out.Budgets, out.Next, err)
 }
 

@@ -149,7 +149,8 @@ func getReport(pr *api.Presenter, q ReportRequest) (out ReportResponse, err erro
 		return out, err
 	}
 	w := reportWriter{pr: pr, unit: unit.Code}
-	out.Unit, out.Heard, out.Circulation = unit.Code, pr.Localize(peers.HeardOf(pr.View)), w.circulation(r.Circulation)
+	out.Unit, out.Heard, out.Circulation = unit.Code, pr.Localize(peers.ActivitySummary(pr.View)),
+		w.circulation(r.Circulation)
 	assetNames := maps.Clone(debtNames)
 	if !pr.State.People.Has(member.ClientWork) {
 		assetNames[report.Suppliers] = reason.New("report/supplier-advances")

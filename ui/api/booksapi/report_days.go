@@ -86,7 +86,7 @@ func getTrading(pr *api.Presenter, q TradingRequest) (out TradingResponse, err e
 	if err != nil {
 		return out, err
 	}
-	out = TradingResponse{Traded: []Trader{}, Idle: []Trader{}, Heard: pr.Localize(peers.HeardOf(pr.View))}
+	out = TradingResponse{Traded: []Trader{}, Idle: []Trader{}, Heard: pr.Localize(peers.ActivitySummary(pr.View))}
 	out.Unit, out.Unconfirmed = unit.Code, unconfirmedPayments(pr, unit.Code)
 	out.FirstDay, out.LastDay = formatReportDays(days)
 	out.Unaccepted = unacceptedSlips(pr, unit.Code, days)

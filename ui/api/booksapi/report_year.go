@@ -102,7 +102,7 @@ func newYearWriter(pr *api.Presenter, q YearReportRequest) (yearWriter, error) {
 	}
 	scope := ReportScope{
 		Year: presentFinancialYear(pr, y), Unit: unit.Code, SecondView: !pr.State.People.Has(member.FinancialYears),
-		Unconfirmed: unconfirmedPayments(pr, unit.Code), Heard: pr.Localize(peers.HeardOf(pr.View)),
+		Unconfirmed: unconfirmedPayments(pr, unit.Code), Heard: pr.Localize(peers.ActivitySummary(pr.View)),
 	}
 	export := report.Export{State: pr.State,
 		Purpose: purposeOr(pr, func(p ledger.Payment) string { return payments.PaymentPurpose(pr.View, p) }),

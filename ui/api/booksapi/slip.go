@@ -131,8 +131,8 @@ func listedAt(pr *api.Presenter, p ledger.Payment) int64 {
 	return p.Time
 }
 
-// DoubtEntered returns the warnings about the slips that cmd would enter. v must show the state before cmd.
-func DoubtEntered(v *view.View, cmd payments.EnterSlips) []*reason.Reason {
+// DoubtEnteredSlips returns the warnings about the slips that cmd would enter. v must show the state before cmd.
+func DoubtEnteredSlips(v *view.View, cmd payments.EnterSlips) []*reason.Reason {
 	plan, _ := cmd.Plan(v)
 	all := plan.Warnings
 	for _, slip := range plan.Slips {
@@ -143,8 +143,9 @@ func DoubtEntered(v *view.View, cmd payments.EnterSlips) []*reason.Reason {
 	return all
 }
 
-// DoubtAccepted returns the doubts about waiting slips, given by ID or prefix, that may have been paid in another way.
-func DoubtAccepted(v *view.View, list ...string) (all []*reason.Reason) {
+// DoubtAcceptedSlips returns the doubts about waiting slips, given by ID or prefix, that may have been paid in another
+// way.
+func DoubtAcceptedSlips(v *view.View, list ...string) (all []*reason.Reason) {
 	for _, typed := range list {
 		p, _ := view.FindPayment(v.State, typed)
 		if doubt := payments.SlipDoubt(v, p); doubt != nil {

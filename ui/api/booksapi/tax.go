@@ -113,7 +113,7 @@ func (q *TaxReportRequest) complete(pr *api.Presenter) (first, last bank.Day, er
 	}
 	from, wrongFrom := parse.Day(cmp.Or(q.From, start.String()))
 	until, wrongUntil := parse.Day(cmp.Or(q.Until, end.String()))
-	unit, wrongUnit := tax.FindTaxUnit(pr.State, q.Unit)
+	unit, wrongUnit := tax.FindUnit(pr.State, q.Unit)
 	first, last = bank.DayOf(from), bank.DayOf(until)
 	*q = TaxReportRequest{first.String(), last.String(), cmp.Or(q.Basis, "invoice"), unit}
 	switch err = cmp.Or(wrongFrom, wrongUntil, wrongUnit); {
@@ -135,7 +135,7 @@ func getTaxReport(pr *api.Presenter, q TaxReportRequest) (out TaxReportResponse,
 		return out, err
 	}
 	days := invoice.ReturnDays{Unit: q.Unit, First: first, Last: last, ByPayment: q.Basis == "payment"}
-	books := tax.NewTaxBooks(pr.View, q.Unit)
+	books := tax.NewBooks(pr.View, q.Unit)
 	r := books.Report(days)
 	figures := r.Figures()
 	sums := taxFigures(pr, figures, q.Unit)
@@ -146,7 +146,7 @@ func getTaxReport(pr *api.Presenter, q TaxReportRequest) (out TaxReportResponse,
 		Items: []TaxItem{}, Moves: taxMoves(pr, r, q.Unit, min(last, pr.Today())), Warnings: taxWarnings(pr, r, q.Unit),
 	}
 	if days.ByPayment {
-		out.Warnings = api.AppendEach(out.Warnings, tax.TaxByPaymentWarnings(pr.View, q.Unit, first, last), pr.Localize)
+		out.Warnings = api.AppendEach(out.Warnings, tax.ByPaymentWarnings(pr.View, q.Unit, first, last), pr.Localize)
 	}
 	out.Warnings = api.AppendEach(out.Warnings, tax.LateTaxWarnings(pr.View, days), pr.Localize)
 	out.addReturns(pr, books, days, figures)

@@ -247,7 +247,7 @@ func (w registerWriter) about() sheet.Tab {
 		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), basis),
 		{sheet.Date(w.pr.Now.Local())},
 	}}
-	for _, said := range append(r.Warnings, w.pr.Localize(peers.HeardOf(w.pr.View))) {
+	for _, said := range append(r.Warnings, w.pr.Localize(peers.ActivitySummary(w.pr.View))) {
 		if said != nil {
 			tab.Rows = append(tab.Rows, sheet.Texts(words.Capitalize(said.Text)))
 		}

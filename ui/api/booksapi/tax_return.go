@@ -83,7 +83,7 @@ func taxReturn(pr *api.Presenter, r invoice.Return) TaxReturn {
 
 // addReturns adds what the recorded returns mean for a report of some days, whose own figures are now.
 func (out *TaxReportResponse) addReturns(
-	pr *api.Presenter, books tax.TaxBooks, days invoice.ReturnDays, now invoice.Figures,
+	pr *api.Presenter, books tax.Books, days invoice.ReturnDays, now invoice.Figures,
 ) {
 	for _, r := range books.Returns {
 		if !r.Filed.Days.Overlaps(days) {

@@ -17,7 +17,7 @@ func (w yearWriter) taxByQuarter() (sheet.Tab, bool) {
 		return sheet.Tab{}, false
 	}
 	t := tablesIn(w.pr.Speaker.Language)
-	books := tax.NewTaxBooks(w.pr.View, w.unit)
+	books := tax.NewBooks(w.pr.View, w.unit)
 	days := invoice.ReturnDays{Unit: w.unit, ByPayment: books.UsesPaymentDays()}
 	tab := t.table(reason.New("tax/quarters"), reason.New("tax/quarter"), describeTaxBasis(taxBasis(days)),
 		reason.New("report/tax-rate"), reason.New("report/net"), reason.New("report/tax"), reason.New("report/gross"))

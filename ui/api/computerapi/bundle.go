@@ -191,7 +191,7 @@ func describePending(pr *api.Presenter, request []byte) *api.Localized {
 		if i, _ := pr.State.People.Invites.Get(c.Request.Invite); peopleapi.InviteState(pr, i) == "ended" {
 			return pr.Localize(reason.New("bundle/invitation-expired", c.Request.Name))
 		}
-		return pr.Localize(people.Wants(pr.View, c))
+		return pr.Localize(people.DescribeJoinRequest(pr.View, c))
 	}
 	return nil
 }

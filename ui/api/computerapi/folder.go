@@ -44,8 +44,8 @@ func NextTrip(pr *api.Presenter) *Trip {
 	return &Trip{Proposal: pr.Decision(trip.Proposal), By: trip.By.UTC(), Tellers: pr.SeatsOf(trip.Tellers)}
 }
 
-// SharedFolder describes the shared folder and its files. Its path is empty if none is chosen.
-func SharedFolder(pr *api.Presenter) api.FolderResponse {
+// PresentSharedFolder describes the shared folder and its files. Its path is empty if none is chosen.
+func PresentSharedFolder(pr *api.Presenter) api.FolderResponse {
 	f := pr.Folder
 	out := api.FolderResponse{
 		Path: f.Path, Saved: f.Saved, Problem: pr.Localize(f.Failure), Drive: f.Drive, FoundAt: f.FoundAt,
@@ -99,7 +99,7 @@ func getFolder(ctx context.Context, s *api.Server, _ api.Nothing) (out api.Folde
 	if s.Process.SharedFolder == nil {
 		return api.FolderResponse{Problem: api.LocalizeReason(s.PlainSpeaker, reason.New("node/no-network"))}, nil
 	}
-	err = s.Node.Read(ctx, func(v *view.View) { out = SharedFolder(s.PresenterOf(v)) })
+	err = s.Node.Read(ctx, func(v *view.View) { out = PresentSharedFolder(s.PresenterOf(v)) })
 	return out, err
 }
 

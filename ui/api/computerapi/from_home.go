@@ -68,9 +68,9 @@ func getFromHome(pr *api.Presenter, _ api.Nothing) (FromHomeResponse, error) {
 		On: s.On, State: string(s.State), Port: string(s.Port), Devices: []DevicePath{},
 		RelayedToday: s.RelayedToday, DHTBytes: s.DHTBytes,
 	}
-	health, says := computer.FromHome(s)
+	health, says := computer.FromHomeStatus(s)
 	out.Sync = pr.Check("from-home", health, says)
-	health, says = computer.Router(s)
+	health, says = computer.RouterStatus(s)
 	out.Router = pr.Check("router", health, says)
 	if state, says := checkPhones(pr.View); says != nil {
 		out.Phones = &api.Check{Name: "phones", State: state, Says: pr.Localize(says)}
@@ -83,34 +83,34 @@ func getFromHome(pr *api.Presenter, _ api.Nothing) (FromHomeResponse, error) {
 
 // RelayCheck says whether this computer has been reached. It applies only if the computer is set to be a relay.
 func RelayCheck(pr *api.Presenter) *api.Check {
-	health, says := computer.Relay(pr.FromHome(), pr.Addrs())
+	health, says := computer.RelayStatus(pr.FromHome(), pr.Addrs())
 	return pr.Check("relay", health, says)
 }
 
-// Joining says why a computer that asks to join has reached nobody yet, or returns nil.
-func Joining(pr *api.Presenter) *api.Localized {
+// JoinDelayReason says why a computer that asks to join has reached nobody yet, or returns nil.
+func JoinDelayReason(pr *api.Presenter) *api.Localized {
 	if pr.Joined || len(pr.Peers) > 0 || pr.ShutOut != nil || pr.FromHome == nil {
 		return nil
 	}
-	return pr.Localize(computer.Joining(pr.FromHome()))
+	return pr.Localize(computer.JoinStatus(pr.FromHome()))
 }
 
 // checkFromHome mentions that the switch is off only if this computer is alone.
 func checkFromHome(v *view.View) (string, *reason.Reason) {
 	s := v.FromHome()
-	if why := computer.Joining(s); why != nil && len(v.Peers) == 0 {
+	if why := computer.JoinStatus(s); why != nil && len(v.Peers) == 0 {
 		return api.CheckUnknown, why
 	}
-	hasOthers := v.State != nil && v.Known && !peers.Solitary(v)
+	hasOthers := v.State != nil && v.Known && !peers.IsOnlyUser(v)
 	if !s.On && (!hasOthers || len(v.Peers) > 0 || len(v.Addrs()) == 0) {
 		return api.CheckUnknown, nil
 	}
-	health, says := computer.FromHome(s)
+	health, says := computer.FromHomeStatus(s)
 	return api.CheckStates[health], says
 }
 
 func checkRouter(v *view.View) (string, *reason.Reason) {
-	health, says := computer.Router(v.FromHome())
+	health, says := computer.RouterStatus(v.FromHome())
 	return api.CheckStates[health], says
 }
 
@@ -119,7 +119,7 @@ func checkRelay(ctx context.Context, s *api.Server) (string, *reason.Reason) {
 		return api.CheckUnknown, nil
 	}
 	return checkInView(func(v *view.View) (string, *reason.Reason) {
-		health, says := computer.Relay(v.FromHome(), v.Addrs())
+		health, says := computer.RelayStatus(v.FromHome(), v.Addrs())
 		return api.CheckStates[health], says
 	})(ctx, s)
 }
@@ -130,7 +130,7 @@ func checkPhones(v *view.View) (string, *reason.Reason) {
 	if s.State == reach.Phone || !peopleapi.NeedsOpenPort(v) {
 		return api.CheckUnknown, nil
 	}
-	health, says := computer.Phones(s)
+	health, says := computer.PhoneStatus(s)
 	return api.CheckStates[health], says
 }
 

@@ -90,7 +90,7 @@ type (
 func listRecords(pr *api.Presenter, q LogRequest) (LogResponse, error) {
 	most := api.PageSize(q.Limit)
 	out := LogResponse{
-		Entries: api.ConvertAll(service.Log(pr.View, q.After, most), func(e service.Entry) LogEntry {
+		Entries: api.ConvertAll(service.RecordsAfter(pr.View, q.After, most), func(e service.Entry) LogEntry {
 			return presentLogEntry(pr, e)
 		}),
 	}
@@ -117,9 +117,9 @@ func getRecord(pr *api.Presenter, q api.IDRequest) (RecordResponse, error) {
 		return RecordResponse{}, err
 	}
 	reach := peers.ReachOf(pr.View, id)
-	signed := computer.SignedRecord(pr.View, []record.ID{id})[0]
+	signed := computer.SignedRecords(pr.View, []record.ID{id})[0]
 	out := RecordResponse{
-		Signed: SignedRecord(pr, signed), Depth: signed.Depth, Previous: api.OptionalID(signed.Prev),
+		Signed: PresentSigned(pr, signed), Depth: signed.Depth, Previous: api.OptionalID(signed.Prev),
 		Parents: api.NonNil(signed.Parents), Fields: []Field{}, Waits: pr.Localize(tellers.WaitsFor(pr.View, id)),
 		HeldBy: pr.Whos(reach.Held), Unknown: pr.Whos(reach.Unknown), Tellers: []api.Who{},
 		Archives: pr.Whos(reach.Archives),
@@ -137,7 +137,7 @@ func getRecord(pr *api.Presenter, q api.IDRequest) (RecordResponse, error) {
 // is the record that ended the tied poll. Unlike [RecordRoute], it does not name the holders, who may be many.
 func Provenance(pr *api.Presenter, proposal record.ID) (_ Signed, holders int) {
 	id := pr.State.Proposals.PollOf(proposal).Began
-	return SignedRecord(pr, computer.SignedRecord(pr.View, []record.ID{id})[0]), len(peers.ReachOf(pr.View, id).Held)
+	return PresentSigned(pr, computer.SignedRecords(pr.View, []record.ID{id})[0]), len(peers.ReachOf(pr.View, id).Held)
 }
 
 func presentField(pr *api.Presenter, f coop.Field) Field {
@@ -208,13 +208,13 @@ func unsentEntries(pr *api.Presenter, t *logCursor) (rows []LogEntry) {
 	}
 	t.started = true
 	t.unconfirmed = slices.DeleteFunc(t.unconfirmed, func(place int) bool {
-		if len(rows) == api.PageMost || !final(place) {
+		if len(rows) == api.MaxPageSize || !final(place) {
 			return false
 		}
-		rows = append(rows, presentLogEntry(pr, service.Log(pr.View, place-1, 1)[0]))
+		rows = append(rows, presentLogEntry(pr, service.RecordsAfter(pr.View, place-1, 1)[0]))
 		return true
 	})
-	for _, e := range service.Log(pr.View, t.after, api.PageMost-len(rows)) {
+	for _, e := range service.RecordsAfter(pr.View, t.after, api.MaxPageSize-len(rows)) {
 		rows, t.after = append(rows, presentLogEntry(pr, e)), e.Place
 		if !e.Committed {
 			t.unconfirmed = append(t.unconfirmed, e.Place)

@@ -179,8 +179,8 @@ func listPeers(pr *api.Presenter, _ api.Nothing) (PeersResponse, error) {
 			out.Carried = append(out.Carried, Carried{pr.Who(d.Member), d.Name})
 		}
 	}
-	out.Heard, out.Behind = pr.Localize(peers.HeardOf(pr.View)), devicesBehind(pr)
-	for _, s := range computer.SignedRecord(pr.View, peers.Kept(pr.View)) {
+	out.Heard, out.Behind = pr.Localize(peers.ActivitySummary(pr.View)), devicesBehind(pr)
+	for _, s := range computer.SignedRecords(pr.View, peers.Unshared(pr.View)) {
 		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), pr.Localize(pr.Says(s.Record))})
 	}
 	return out, nil

@@ -45,7 +45,7 @@ func checkRemoval(pr *api.Presenter, q RemoveRequest) error {
 	if !WasAdmitted(pr) {
 		return nil
 	}
-	kept := len(peers.Kept(pr.View))
+	kept := len(peers.Unshared(pr.View))
 	switch {
 	case q.Coop != pr.State.People.Name:
 		return reason.New("remove/name", pr.State.People.Name)

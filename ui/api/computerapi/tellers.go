@@ -73,10 +73,10 @@ type (
 func listTellers(pr *api.Presenter, _ api.Nothing) (TellersResponse, error) {
 	advice := tellers.Advice(pr.View)
 	if advice == nil {
-		advice = tellers.Stuck(pr.View)
+		advice = tellers.StuckAdvice(pr.View)
 	}
 	return TellersResponse{
-		Tellers(pr), peers.Needs(pr.View), pr.State.Provisional(), pr.Localize(advice), TellerReplacements(pr),
+		Tellers(pr), peers.Quorum(pr.View), pr.State.Provisional(), pr.Localize(advice), TellerReplacements(pr),
 	}, nil
 }
 

@@ -123,15 +123,15 @@ func getTrouble(pr *api.Presenter, q api.IDRequest) (Trouble, error) {
 		return Trouble{}, err
 	}
 	out := presentTrouble(pr, t)
-	for _, s := range computer.SignedRecord(pr.View, t.Evidence) {
-		e := SignedRecord(pr, s)
+	for _, s := range computer.SignedRecords(pr.View, t.Evidence) {
+		e := PresentSigned(pr, s)
 		if t.Kind == coop.TroubleLate {
 			e.Problem = pr.Localize(reason.New("trouble/after-decision")) // it is valid, but not counted
 		}
 		out.Evidence = append(out.Evidence, e)
 	}
-	out.Others = api.AppendEach(out.Others, computer.SignedRecord(pr.View, t.Others), func(s computer.Signed) Signed {
-		return SignedRecord(pr, s)
+	out.Others = api.AppendEach(out.Others, computer.SignedRecords(pr.View, t.Others), func(s computer.Signed) Signed {
+		return PresentSigned(pr, s)
 	})
 	for _, f := range t.Fields {
 		out.Fields = append(out.Fields, Mismatch{f.Field, f.Here, f.There})
@@ -149,13 +149,13 @@ func presentTrouble(pr *api.Presenter, t computer.Trouble) Trouble {
 		who := pr.Who(t.Person) // also if the device was never added for them
 		out.Member = &who
 	}
-	what, means, do := computer.Explain(pr.View, t)
+	what, means, do := computer.ExplainTrouble(pr.View, t)
 	out.What, out.Means, out.Do = pr.Localize(what), pr.Localize(means), pr.Localize(do)
 	return out
 }
 
-// SignedRecord converts a record for a response, with the header, body and signature that prove it.
-func SignedRecord(pr *api.Presenter, s computer.Signed) Signed {
+// PresentSigned converts a record for a response, with the header, body and signature that prove it.
+func PresentSigned(pr *api.Presenter, s computer.Signed) Signed {
 	out := Signed{
 		ID: s.ID, Kind: s.Kind, Key: s.Record.Device, Seq: s.Seq, Time: time.UnixMilli(s.Record.Time).UTC(),
 		Held: s.Held, Batch: s.Batch, Says: pr.Localize(pr.Says(s.Record)), Problem: pr.DescribeRejection(s.Problem),

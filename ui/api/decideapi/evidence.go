@@ -26,8 +26,8 @@ const (
 	AboutRecord   = "record "
 )
 
-// CommittedView returns a presenter for the committed state of a co-op that has no running node.
-func CommittedView(c *coop.Coop, speaker words.Speaker) *api.Presenter {
+// CommittedPresenter returns a presenter for the committed state of a co-op that has no running node.
+func CommittedPresenter(c *coop.Coop, speaker words.Speaker) *api.Presenter {
 	s := *c.State()
 	s.Acts, s.Pending = *s.Committed, nil
 	v := &view.View{Subjects: service.Subjects, Coop: c, State: &s, Load: c.Record}

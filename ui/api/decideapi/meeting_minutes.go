@@ -100,13 +100,13 @@ func getMeetingMinutes(pr *api.Presenter, q api.IDRequest) (MeetingMinutes, erro
 	return writeMinutes(pr, q, evidenceOfMeeting(pr, m, pr.Coop.History().Len()))
 }
 
-// AuditedLog returns the minutes that an audit file proves, or nil if its subject is not a confirmed meeting.
-func AuditedLog(report coop.Report, file []byte) *MeetingMinutes {
+// AuditedMinutes returns the minutes that an audit file proves, or nil if its subject is not a confirmed meeting.
+func AuditedMinutes(report coop.Report, file []byte) *MeetingMinutes {
 	id, ok := strings.CutPrefix(report.Subject, AboutRecord)
 	if !ok {
 		return nil
 	}
-	pr := CommittedView(report.Coop, api.DefaultSpeaker)
+	pr := CommittedPresenter(report.Coop, api.DefaultSpeaker)
 	pr.Now = MedianTellerTime(pr.State, pr.Coop.History())
 	if minutes, err := writeMinutes(pr, api.IDRequest{ID: id}, file); err == nil {
 		return &minutes

@@ -437,7 +437,7 @@ func (i itemView) fillProxies(out *AgendaItem) {
 		_, proxies = s.Forecast(i.State.People, i.p)
 	}
 	if out.Outcome == nil && !i.poll.Procedure.Secret { // see [SecretPoll.Ballots]
-		for _, grantor := range decide.Represented(i.Presenter.View, i.p) {
+		for _, grantor := range decide.ProxyGrantors(i.Presenter.View, i.p) {
 			out.Grantors = append(out.Grantors, i.Who(grantor))
 			proxies = append(proxies, proposal.Proxy{Voter: grantor, Holder: i.Me.ID})
 		}

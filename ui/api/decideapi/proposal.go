@@ -194,11 +194,11 @@ type (
 	}
 )
 
-// PresentProposals returns a page of proposals. It is the handler of [ProposalsRoute].
-func PresentProposals(pr *api.Presenter, q ProposalsRequest) (out ProposalsResponse, err error) {
+// ListProposals returns a page of proposals. It is the handler of [ProposalsRoute].
+func ListProposals(pr *api.Presenter, q ProposalsRequest) (out ProposalsResponse, err error) {
 	page, err := api.NewPager(q.Page, api.RankedID.Compare, func(typed string) (api.RankedID, error) {
 		p, err := view.FindProposal(pr.State, typed)
-		return api.RankedID{Rank: pr.SortableTime(p.Opened), Id: p.ID}, err
+		return api.RankedID{Rank: pr.SortableTime(p.Opened), ID: p.ID}, err
 	})
 	if err != nil {
 		return out, err
@@ -219,13 +219,13 @@ func PresentProposals(pr *api.Presenter, q ProposalsRequest) (out ProposalsRespo
 	}
 	rows := proposalsWithStatus(pr, proposal.Status(q.Status))
 	for ; len(rows) > 0 && pr.SortableTime(rows[0].Rank) != rows[0].Rank; rows = rows[1:] { // dated in the future
-		if wanted(rows[0].Id) {
-			page.Offer(api.RankedID{Rank: pr.SortableTime(rows[0].Rank), Id: rows[0].Id})
+		if wanted(rows[0].ID) {
+			page.Offer(api.RankedID{Rank: pr.SortableTime(rows[0].Rank), ID: rows[0].ID})
 		}
 	}
 	api.OfferRanked(page, rows, wanted)
 	show := func(row api.RankedID) Proposal {
-		p, _ := pr.State.Proposals.Proposals.Get(row.Id)
+		p, _ := pr.State.Proposals.Proposals.Get(row.ID)
 		if q.Brief {
 			return describeProposal(pr, p, briefEffect)
 		}

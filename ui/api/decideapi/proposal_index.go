@@ -14,7 +14,7 @@ import (
 func proposalsWithStatus(pr *api.Presenter, status proposal.Status) []api.RankedID {
 	if status == proposal.StatusOpen { // the state has an index of these
 		open := api.ConvertAll(pr.OpenProposals(), func(p *proposal.Proposal) api.RankedID {
-			return api.RankedID{Rank: p.Opened, Id: p.ID}
+			return api.RankedID{Rank: p.Opened, ID: p.ID}
 		})
 		slices.SortFunc(open, api.RankedID.Compare)
 		return open
@@ -23,7 +23,7 @@ func proposalsWithStatus(pr *api.Presenter, status proposal.Status) []api.Ranked
 	return view.Derive(pr.View, "proposals by status", all.Identity(), func() map[proposal.Status][]api.RankedID {
 		lists := map[proposal.Status][]api.RankedID{}
 		for id, p := range all.All() {
-			row := api.RankedID{Rank: p.Opened, Id: id}
+			row := api.RankedID{Rank: p.Opened, ID: id}
 			lists[""], lists[p.Status] = append(lists[""], row), append(lists[p.Status], row)
 		}
 		for _, list := range lists {
@@ -41,7 +41,7 @@ func LatestDecisions(pr *api.Presenter) iter.Seq[Proposal] {
 		for id, p := range all.All() {
 			ref, held := history.Find(p.Decided)
 			if held && (p.Status == proposal.StatusPassed || p.Status == proposal.StatusRejected) {
-				rows = append(rows, api.RankedID{Rank: history.At(ref).Time, Id: id})
+				rows = append(rows, api.RankedID{Rank: history.At(ref).Time, ID: id})
 			}
 		}
 		return rows
@@ -52,7 +52,7 @@ func LatestDecisions(pr *api.Presenter) iter.Seq[Proposal] {
 	slices.SortFunc(rows, api.RankedID.Compare)
 	return func(yield func(Proposal) bool) {
 		for _, row := range rows {
-			p, _ := all.Get(row.Id)
+			p, _ := all.Get(row.ID)
 			if !view.PartOfFounding(pr.State, p) && !yield(describeProposal(pr, p, briefEffect)) {
 				return
 			}

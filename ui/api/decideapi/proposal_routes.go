@@ -18,7 +18,7 @@ var proposalCommands = []api.CommandSpec{
 
 // The endpoints for proposals, drafts and the bylaws.
 var (
-	ProposalsRoute = api.DeclareQuery(PresentProposals, api.Route[ProposalsRequest, ProposalsResponse]{
+	ProposalsRoute = api.DeclareQuery(ListProposals, api.Route[ProposalsRequest, ProposalsResponse]{
 		Path: "proposals", Guests: true,
 		Does: "list proposals",
 	})

@@ -178,7 +178,7 @@ func fillOwnSecrecy(pr *api.Presenter, out *SecretPoll, p proposal.Proposal) {
 	}
 	g, _ := s.Grants.Get(me)
 	if s.Unclosed(p.ID) {
-		grantors = decide.Represented(pr.View, p)
+		grantors = decide.ProxyGrantors(pr.View, p)
 		if g.Covers(poll) {
 			holder = g.Holder
 		}
@@ -210,7 +210,7 @@ func secretBallot(pr *api.Presenter, p proposal.Proposal, voter, id record.ID) S
 		status, said = "counted", reason.New("tracking/counted")
 	case p.Status != proposal.StatusOpen || (!inSum && !s.Unclosed(p.ID)):
 		status, said = "uncounted", reason.New("tracking/uncounted")
-	case slices.Contains(peers.Kept(pr.View), id):
+	case slices.Contains(peers.Unshared(pr.View), id):
 		status, said = "unsent", reason.New("tracking/unsent")
 	case !pr.State.Committed.Proposals.SealedBallots.Has(id):
 		status, said = "pending", reason.New("tracking/pending")

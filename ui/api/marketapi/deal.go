@@ -175,7 +175,7 @@ func presentDeal(pr *api.Presenter, d deal.Deal) Deal {
 		ID: d.ID, Listing: d.Listing, Title: dealTitle(pr, d), Requester: pr.Who(d.Requester),
 		Provider: pr.Who(d.Provider()), Recipient: pr.Who(d.Recipient()), Count: d.Count, Loan: d.Loan,
 		Time:   time.UnixMilli(d.Steps[0].Time).UTC(),
-		Status: string(d.Status), Open: d.Open(), Overdue: market.Overdue(pr.View, d),
+		Status: string(d.Status), Open: d.Open(), Overdue: market.IsOverdue(pr.View, d),
 		Unit: d.Unit, Amount: pr.FormatAmount(d.Amount, d.Unit), Estimate: pr.FormatAmount(d.Estimate, d.Unit),
 		Reserved: pr.FormatAmount(d.Reserved, d.Unit), Payment: api.OptionalID(d.Payment),
 		From: api.OptionalTime(d.From), Until: api.OptionalTime(d.Until), Can: []string{},

@@ -94,14 +94,14 @@ type (
 	}
 )
 
-// maxSpellingSources bounds the listings that [Nearest] reads. In the order of their IDs, they are a fair
+// maxSpellingSources bounds the listings that [SuggestSpelling] reads. In the order of their IDs, they are a fair
 // sample.
 const maxSpellingSources = 15_000
 
-// Nearest suggests a spelling for a search that found nothing, or returns "". It uses the titles, categories, places
-// and tags of listings and, if all is set, people's names and proposal titles.
-func Nearest(pr *api.Presenter, search string, all bool) string {
-	near := market.NewNear(search)
+// SuggestSpelling suggests a spelling for a search that found nothing, or returns "". It uses the titles, categories,
+// places and tags of listings and, if all is set, people's names and proposal titles.
+func SuggestSpelling(pr *api.Presenter, search string, all bool) string {
+	near := market.NewSpeller(search)
 	read := 0
 	for _, l := range pr.State.Listings.All() {
 		read++

@@ -50,8 +50,8 @@ type (
 	}
 )
 
-// PresentListings returns a page of listings. It is the handler of [ListingsRoute].
-func PresentListings(pr *api.Presenter, q ListingsRequest) (out ListingsResponse, err error) {
+// ListListings returns a page of listings. It is the handler of [ListingsRoute].
+func ListListings(pr *api.Presenter, q ListingsRequest) (out ListingsResponse, err error) {
 	owner, err := findOwner(pr, q.Owner)
 	if err != nil {
 		return out, err

@@ -15,7 +15,7 @@ import (
 type (
 	// ImportRequest creates and updates listings from a price list.
 	ImportRequest struct {
-		market.Import
+		market.ImportListings
 		Look bool `json:"look,omitempty"` // only preview the result
 	}
 
@@ -49,8 +49,8 @@ type (
 
 // plannedImport is an import command that keeps its report.
 type plannedImport struct {
-	market.Import
-	out market.Imported
+	market.ImportListings
+	out market.ImportSummary
 }
 
 func (p *plannedImport) Records(a *command.Author) (all []command.Unsigned, err error) {
@@ -60,7 +60,7 @@ func (p *plannedImport) Records(a *command.Author) (all []command.Unsigned, err 
 
 // importListings imports a price list or previews the import.
 func importListings(ctx context.Context, s *api.Server, q ImportRequest) (out ImportResponse, err error) {
-	p := &plannedImport{Import: q.Import}
+	p := &plannedImport{ImportListings: q.ImportListings}
 	if !q.Look {
 		_, err = s.Node.Do(ctx, p, func(v *view.View, ids []record.ID, refused error) {
 			if refused == nil {
@@ -75,7 +75,7 @@ func importListings(ctx context.Context, s *api.Server, q ImportRequest) (out Im
 	return out, err
 }
 
-func describeImport(pr *api.Presenter, i market.Imported, ids []record.ID) ImportResponse {
+func describeImport(pr *api.Presenter, i market.ImportSummary, ids []record.ID) ImportResponse {
 	out := ImportResponse{
 		IDs: ids, New: api.NonNil(i.New), Changed: api.NonNil(i.Changed), Same: len(i.Same), Gone: api.NonNil(i.Gone),
 		First: []string{},

@@ -25,7 +25,7 @@ var listingCommands = []api.CommandSpec{
 
 // The endpoints for listings, their photos and their comments, and for the edits of a listing or a draft.
 var (
-	ListingsRoute = api.DeclareQuery(PresentListings, api.Route[ListingsRequest, ListingsResponse]{
+	ListingsRoute = api.DeclareQuery(ListListings, api.Route[ListingsRequest, ListingsResponse]{
 		Path: "listings", Guests: true,
 		Does: "list offers and needs",
 	})

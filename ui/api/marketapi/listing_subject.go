@@ -43,7 +43,7 @@ func ListingSubject() api.Subject {
 }
 
 func listingRows(pr *api.Presenter, p *api.RowPage) error {
-	out, err := PresentListings(pr, ListingsRequest{All: true, Hidden: true, Page: p.Page})
+	out, err := ListListings(pr, ListingsRequest{All: true, Hidden: true, Page: p.Page})
 	return api.AddPage(p, out.Listings, out.Next, err)
 }
 

@@ -167,7 +167,7 @@ func listJobs(pr *api.Presenter, q JobsRequest) (out JobsResponse, err error) {
 // daysShown returns the days whose visits a [JobResponse] lists.
 func daysShown(pr *api.Presenter, j client.Job) (first, last bank.Day) {
 	p := j.Plans[0]
-	if only, err := work.Visit(pr.View, j, p.First); err == nil && p.Every == 0 && len(j.Plans) == 1 {
+	if only, err := work.VisitOn(pr.View, j, p.First); err == nil && p.Every == 0 && len(j.Plans) == 1 {
 		return only.Day, only.Day
 	}
 	first = max(min(pr.Today(), j.Last), p.First) - 7

@@ -45,7 +45,7 @@ func WorkWarnings(pr *api.Presenter, acts []record.ID) []*api.Localized {
 		case client.KindVisit:
 			b := proposal.SignedBody[client.VisitBody](pr.Load(ref).Body)
 			j, _ := pr.State.Clients.Jobs.Get(b.Job)
-			if x, err := work.Visit(pr.View, j, b.Date); err == nil {
+			if x, err := work.VisitOn(pr.View, j, b.Date); err == nil {
 				all = append(all, visitWarnings(pr, j.ID, x.Day, x.Day)...)
 			}
 		case client.KindEdit:

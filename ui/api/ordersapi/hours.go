@@ -103,7 +103,7 @@ func presentHoursEntry(pr *api.Presenter, e hours.Entry) HoursEntry {
 		Client: clientItem(pr, p.Client), Kind: string(p.Kind), BilledAs: p.Price,
 	}
 	if j, ok := pr.State.Clients.Jobs.Get(e.Slot.Shift); ok {
-		visit, _ := work.Visit(pr.View, j, bank.Day(e.Slot.Number))
+		visit, _ := work.VisitOn(pr.View, j, bank.Day(e.Slot.Number))
 		out.Job = out.Shift
 		out.Shift = nil
 		out.VisitCancelled = visit.Cancelled

@@ -150,8 +150,8 @@ func describeArticleChanges(pr *api.Presenter, pairs [][2]order.Article, unit st
 
 // catalogueCommand is a command that keeps its report.
 type catalogueCommand struct {
-	plan func(*command.Author) ([]command.Unsigned, orders.Stocking, error)
-	out  orders.Stocking
+	plan func(*command.Author) ([]command.Unsigned, orders.CatalogueReport, error)
+	out  orders.CatalogueReport
 }
 
 func (cmd *catalogueCommand) Records(a *command.Author) (all []command.Unsigned, err error) {
@@ -179,7 +179,7 @@ func runCatalogueCommand(
 
 // DescribeCatalogueImport reports the catalogues that a plan changes and the orders that it opens. ids are the records
 // that were signed, or nil for a preview.
-func DescribeCatalogueImport(pr *api.Presenter, plan orders.Stocking, ids []record.ID) StockedResponse {
+func DescribeCatalogueImport(pr *api.Presenter, plan orders.CatalogueReport, ids []record.ID) StockedResponse {
 	out := StockedResponse{Orders: []NewOrder{}, Catalogues: []CatalogueChange{}, ShutOut: pr.Localize(pr.ShutOut),
 		Columns: plan.File.Columns}
 	for _, o := range plan.Orders {
@@ -223,7 +223,7 @@ func (s StockedResponse) Alters() bool {
 }
 
 // ReviewCatalogue reports what importing a price list would change. The plan has the file even if there is an error.
-func ReviewCatalogue(pr *api.Presenter, cmd orders.ImportCatalogue) (StockedResponse, orders.Stocking, error) {
+func ReviewCatalogue(pr *api.Presenter, cmd orders.ImportCatalogue) (StockedResponse, orders.CatalogueReport, error) {
 	_, plan, err := cmd.Plan(service.NewAuthor(pr.View))
 	return DescribeCatalogueImport(pr, plan, nil), plan, err
 }

@@ -123,7 +123,7 @@ func (x Sale) Pickup() *time.Time {
 // saleDue returns what is due on a sale, and the sum of its waiting entries. A debt lasts until its payment is
 // confirmed, but a refund counts from its first signature, so that nobody returns the money twice.
 func saleDue(pr *api.Presenter, x sale.Sale) (due, waiting int64) {
-	left := debts.StillDue(pr.State, x)
+	left := debts.DueForSale(pr.State, x)
 	if due = x.Due(); due < 0 || left < 0 {
 		due = min(0, left)
 	}

@@ -228,7 +228,7 @@ func dayCustomers(pr *api.Presenter, orders ...OrderResponse) []DayCustomer {
 	byName := words.Order()
 	outlook := sales.NewOutlook(&pr.State.Acts)
 	for _, x := range salesOf(pr, orders) {
-		due := debts.StillDue(pr.State, x)
+		due := debts.DueForSale(pr.State, x)
 		if x.Status == sale.Cancelled && due == 0 {
 			continue
 		}
@@ -270,7 +270,7 @@ func takingsOf(pr *api.Presenter, orders ...OrderResponse) Takings {
 				cash += k.Amount
 			}
 		}
-		due := debts.StillDue(s, x)
+		due := debts.DueForSale(s, x)
 		paid += x.Paid + x.Due() - due // with the entries that wait, or are moving to it
 		unpaid, toRefund = unpaid+max(0, due), toRefund+max(0, -due)
 	}

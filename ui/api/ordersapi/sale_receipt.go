@@ -54,7 +54,7 @@ type (
 
 // Receipt returns the present state of a request, according to the committed records.
 func Receipt(pr *api.Presenter, r customer.Receipt) PublicReceipt {
-	w := newReplyWriter(pr, r.Request)
+	w := newReplyWriter(pr, r.CustomerRequest)
 	x, sold := pr.State.Committed.Sales.BySource(r.ID)
 	out := PublicReceipt{Status: "received", Name: r.Customer.Name, Reference: view.SaleReference(r.ID),
 		MayCancel: !r.Cancelled && ((sold && x.Status == sale.Open) || (!sold && !r.Refused))}
@@ -237,7 +237,7 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []view.SaleI
 		}
 	}
 	out.Total, out.Final = w.money(x.Amount, x.Unit), all.IsFinal(x)
-	due := debts.StillDue(w.State, x)
+	due := debts.DueForSale(w.State, x)
 	switch out.Advance = outlook.DueInAdvance(x); {
 	case out.Advance && due > 0:
 		out.Payment = w.say(reason.New("reply/advance", reason.Amount{N: due, Unit: x.Unit})) + ". " +
@@ -260,7 +260,7 @@ func (w replyWriter) addSale(out *PublicReceipt, x sale.Sale, items []view.SaleI
 // UpdateLetter words the email about a change of a sale. The result is false if the committed sale is at another stage.
 func UpdateLetter(pr *api.Presenter, u customer.Update) (customer.Letter, bool) {
 	x, _ := pr.State.Committed.Sales.BySource(u.ID)
-	w := newReplyWriter(pr, view.Request{ID: u.ID, Language: u.Language, Receipt: u.Receipt})
+	w := newReplyWriter(pr, view.CustomerRequest{ID: u.ID, Language: u.Language, Receipt: u.Receipt})
 	opening := reason.New("reply/changed")
 	if u.First {
 		opening = reason.New("reply/confirmed")

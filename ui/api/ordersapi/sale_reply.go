@@ -24,10 +24,10 @@ import (
 type replyWriter struct {
 	*api.Presenter
 	zone    *time.Location
-	request view.Request
+	request view.CustomerRequest
 }
 
-func newReplyWriter(pr *api.Presenter, r view.Request) replyWriter {
+func newReplyWriter(pr *api.Presenter, r view.CustomerRequest) replyWriter {
 	front, _ := pr.State.Sales.Storefront()
 	language := words.LanguageByTag(cmp.Or(r.Language, front.Details.Language, pr.Language.Tag))
 	local := view.ZoneOf(pr.State.People)
@@ -36,7 +36,7 @@ func newReplyWriter(pr *api.Presenter, r view.Request) replyWriter {
 
 // writeReply returns the confirmation of a request's sale, or else a refusal. It repeats nothing that the customer
 // typed, because anyone can enter another person's address.
-func writeReply(pr *api.Presenter, r view.Request) view.Reply {
+func writeReply(pr *api.Presenter, r view.CustomerRequest) view.Reply {
 	if r.Cancels != (record.ID{}) { // the customer hears of it through their first request
 		return view.Reply{State: view.ReplyPending, Declined: true}
 	}

@@ -129,7 +129,7 @@ func (r CustomerRequest) Pickup() *time.Time { return Sale{Lines: r.Lines}.Picku
 func listRequests(pr *api.Presenter, _ api.Nothing) (RequestsResponse, error) {
 	out := RequestsResponse{Requests: []CustomerRequest{}, Unreadable: pr.Localize(pr.UnreadableRequests())}
 	for _, r := range pr.Requests {
-		if sales.Awaits(pr.View, r) {
+		if sales.IsUnanswered(pr.View, r) {
 			out.Requests = append(out.Requests, describeRequest(pr, r))
 		}
 	}
@@ -144,7 +144,7 @@ func getRequest(pr *api.Presenter, q api.IDRequest) (CustomerRequest, error) {
 	return describeRequest(pr, r), nil
 }
 
-func describeRequest(pr *api.Presenter, r view.Request) CustomerRequest {
+func describeRequest(pr *api.Presenter, r view.CustomerRequest) CustomerRequest {
 	out := CustomerRequest{ID: r.ID, Received: r.Received.UTC(), Customer: Customer(r.Customer), Status: "waiting"}
 	if r.Cancels != (record.ID{}) {
 		x, sold := pr.State.Sales.BySource(r.Cancels)
@@ -152,7 +152,7 @@ func describeRequest(pr *api.Presenter, r view.Request) CustomerRequest {
 		out.Cancels, out.Lines, out.Unit, out.Total = &x.ID, api.NonNil(s.Lines), s.Unit, s.Amount
 		if !sold || x.Status == sale.Cancelled {
 			out.Status = "accepted"
-		} else if !sales.Awaits(pr.View, r) {
+		} else if !sales.IsUnanswered(pr.View, r) {
 			out.Status = "declined"
 		} else {
 			out.Notes = api.AppendEach(nil, sales.ClosedMeanwhile(pr.View, x), pr.Localize)
@@ -172,7 +172,7 @@ func describeRequest(pr *api.Presenter, r view.Request) CustomerRequest {
 			out.Status = "declined"
 		}
 	}
-	if !sales.Awaits(pr.View, r) {
+	if !sales.IsUnanswered(pr.View, r) {
 		reply := writeReply(pr, r)
 		out.Reply = string(r.Reply.State)
 		out.Subject = reply.Subject
@@ -182,9 +182,9 @@ func describeRequest(pr *api.Presenter, r view.Request) CustomerRequest {
 }
 
 // fillQuote prices a request that has no sale, and tries whether the rules would accept one.
-func (out *CustomerRequest) fillQuote(pr *api.Presenter, r view.Request) {
+func (out *CustomerRequest) fillQuote(pr *api.Presenter, r view.CustomerRequest) {
 	q, err := sales.NewQuote(pr.View, r.Items)
-	if sales.Repeats(pr.View, r) {
+	if sales.IsRepeatedRequest(pr.View, r) {
 		q.Notes = append(q.Notes, reason.New("request/repeated"))
 	}
 	q.Notes = append(q.Notes, sales.EarlierRequests(pr.View, r, q)...)
@@ -214,7 +214,7 @@ func withPresenter(ctx context.Context, s *api.Server, read func(*api.Presenter)
 }
 
 // findRequest returns a request, and whether it has a sale.
-func findRequest(ctx context.Context, s *api.Server, typed string) (r view.Request, sold bool, err error) {
+func findRequest(ctx context.Context, s *api.Server, typed string) (r view.CustomerRequest, sold bool, err error) {
 	err = withPresenter(ctx, s, func(pr *api.Presenter) (err error) {
 		r, err = pr.FindRequest(typed)
 		_, sold = pr.State.Sales.BySource(r.ID)
@@ -298,13 +298,13 @@ func declineRequest(ctx context.Context, s *api.Server, q api.IDRequest) (Custom
 }
 
 // answerRequest queues the reply that fits the state, unless the same one has been queued before.
-func answerRequest(ctx context.Context, s *api.Server, r view.Request) (CustomerRequest, error) {
+func answerRequest(ctx context.Context, s *api.Server, r view.CustomerRequest) (CustomerRequest, error) {
 	var reply view.Reply
 	err := withPresenter(ctx, s, func(pr *api.Presenter) error { reply = writeReply(pr, r); return nil })
 	if err != nil {
 		return CustomerRequest{}, err
 	}
-	return changeRequest(ctx, s, r.ID, func(r *view.Request) {
+	return changeRequest(ctx, s, r.ID, func(r *view.CustomerRequest) {
 		if r.Reply.Body != reply.Body || r.Reply.State == "" {
 			r.Reply = reply
 		}
@@ -312,7 +312,7 @@ func answerRequest(ctx context.Context, s *api.Server, r view.Request) (Customer
 }
 
 func changeRequest(
-	ctx context.Context, s *api.Server, id record.ID, edit func(*view.Request),
+	ctx context.Context, s *api.Server, id record.ID, edit func(*view.CustomerRequest),
 ) (out CustomerRequest, err error) {
 	if err := cmp.Or(s.Node.Customers.Change(id, edit), s.Node.CustomersChanged(ctx)); err != nil {
 		return out, err
@@ -337,7 +337,7 @@ func setCustomer(ctx context.Context, s *api.Server, q SetCustomerRequest) (out 
 	}); err != nil {
 		return out, err
 	}
-	return changeRequest(ctx, s, x.Source, func(r *view.Request) {
+	return changeRequest(ctx, s, x.Source, func(r *view.CustomerRequest) {
 		r.Reply.Declined = false // it is if the customer was forgotten
 		r.Customer = c
 		if r.Received.IsZero() {

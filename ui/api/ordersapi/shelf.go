@@ -91,7 +91,7 @@ func listShelf(pr *api.Presenter, _ api.Nothing) (ShelfResponse, error) {
 			Code: item.Code, Name: item.Name, Weighed: a.Weighed(), Price: pr.FormatAmount(item.Price, item.Unit),
 			Unit: item.Unit, Fund: pr.Who(item.Fund), Quantity: signed(item.Quantity),
 			Shrinkage: signed(item.Shrinkage),
-			Label:     orders.Code{Item: item.Code}.Text(pr.State),
+			Label:     orders.QRCode{Item: item.Code}.Text(pr.State),
 
 			Description: details.Description, Photo: details.Photo, Limit: details.Limit,
 		})

@@ -39,9 +39,9 @@ type (
 
 func makeCode(pr *api.Presenter, q MakeCodeRequest) (out Code, err error) {
 	if p, err := view.FindPayment(pr.State, q.For); err == nil && p.Asked {
-		return describeCode(pr, orders.Code{Payee: p.To, Unit: p.Unit, Amount: p.Amount, For: p.ID}), nil
+		return describeCode(pr, orders.QRCode{Payee: p.To, Unit: p.Unit, Amount: p.Amount, For: p.ID}), nil
 	}
-	var c orders.Code
+	var c orders.QRCode
 	if q.For != "" {
 		l, err := view.FindListing(pr.State, q.For)
 		if err != nil {
@@ -58,11 +58,11 @@ func makeCode(pr *api.Presenter, q MakeCodeRequest) (out Code, err error) {
 }
 
 func readCode(pr *api.Presenter, q ReadCodeRequest) (Code, error) {
-	c, err := orders.ReadCode(pr.State, q.Text)
+	c, err := orders.ReadQRCode(pr.State, q.Text)
 	return describeCode(pr, c), err
 }
 
-func describeCode(pr *api.Presenter, c orders.Code) Code {
+func describeCode(pr *api.Presenter, c orders.QRCode) Code {
 	out := Code{Text: c.Text(pr.State), Item: c.Item, Unit: c.Unit, For: api.OptionalID(c.For)}
 	if c.Item == "" {
 		out.To = new(pr.Who(c.Payee))

@@ -19,14 +19,14 @@ func InvitationFromAfar(pr *api.Presenter, i member.Invite) *api.Check {
 	s := pr.FromHome()
 	switch {
 	case phoneaddr.In(i) != "":
-		return pr.Check("invitation", computer.Unknown, reason.New("afar/invite-has-address"))
+		return pr.Check("invitation", computer.HealthUnknown, reason.New("afar/invite-has-address"))
 	case s.State == reach.Phone:
 		return nil
 	case !s.On && len(pr.Addrs()) == 0:
 		return nil // the node is not running, which is said elsewhere
 	}
-	health, says := computer.Inviting(s, pr.FromAfar(i))
-	if health == computer.Ill && namesReachedComputer(pr, s, i) {
+	health, says := computer.InvitationStatus(s, pr.FromAfar(i))
+	if health == computer.HealthBad && namesReachedComputer(pr, s, i) {
 		return nil
 	}
 	return pr.Check("invitation", health, says)
@@ -65,7 +65,7 @@ func InvitationForPhones(pr *api.Presenter, i member.Invite) *api.Check {
 	if general := InvitationFromAfar(pr, i); s.Phones.Addr == "" && (general == nil || general.State == api.CheckIll) {
 		return nil
 	}
-	health, says := computer.InvitingPhone(s)
+	health, says := computer.PhoneInvitationStatus(s)
 	return pr.Check("phones", health, says)
 }
 

@@ -102,8 +102,8 @@ type (
 	}
 )
 
-// PresentMembers returns a page of people by name. It is the handler of [MembersRoute].
-func PresentMembers(pr *api.Presenter, q MembersRequest) (out MembersResponse, err error) {
+// ListMembers returns a page of people by name. It is the handler of [MembersRoute].
+func ListMembers(pr *api.Presenter, q MembersRequest) (out MembersResponse, err error) {
 	page, err := newPeoplePager(pr, q.Page)
 	if err != nil {
 		return out, err

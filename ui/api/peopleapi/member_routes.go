@@ -15,7 +15,7 @@ var memberCommands = []api.CommandSpec{
 
 // The endpoints for the people in the co-op.
 var (
-	MembersRoute = api.DeclareQuery(PresentMembers, api.Route[MembersRequest, MembersResponse]{
+	MembersRoute = api.DeclareQuery(ListMembers, api.Route[MembersRequest, MembersResponse]{
 		Path: "members", Guests: true,
 		Does: "list the people in the co-op",
 	})

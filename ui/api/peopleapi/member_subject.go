@@ -49,7 +49,7 @@ func MemberSubject() api.Subject {
 }
 
 func peopleRows(pr *api.Presenter, p *api.RowPage) error {
-	out, err := PresentMembers(pr, MembersRequest{Gone: true, Page: p.Page})
+	out, err := ListMembers(pr, MembersRequest{Gone: true, Page: p.Page})
 	return api.AddPage(p, out.Members, out.Next, err)
 }
 

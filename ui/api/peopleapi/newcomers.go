@@ -51,44 +51,45 @@ type (
 func listNewcomers(pr *api.Presenter, _ api.Nothing) (NewcomersResponse, error) {
 	requests, hidden := view.WithoutFlood(pr.PendingJoins())
 	out := NewcomersResponse{
-		Newcomers: api.ConvertAll(requests, func(c view.PendingJoin) Newcomer { return JoinRequest(pr, c) }),
+		Newcomers: api.ConvertAll(requests, func(c view.PendingJoin) Newcomer { return PresentJoinRequest(pr, c) }),
 		Hidden:    hidden,
 	}
 	out.Carried = forwardedRequests(pr)
 	return out, nil
 }
 
-// forwardedRequests returns the join requests that other members forwarded. See [people.Forwarded].
+// forwardedRequests returns the join requests that other members forwarded. See [people.ForwardedRequests].
 func forwardedRequests(pr *api.Presenter) []Newcomer {
-	return api.AppendEach(nil, people.Forwarded(pr.View), func(w member.Carried) Newcomer {
-		return ForwardedRequest(pr, w)
+	return api.AppendEach(nil, people.ForwardedRequests(pr.View), func(w member.Carried) Newcomer {
+		return PresentForwardedRequest(pr, w)
 	})
 }
 
-// ForwardedRequest converts a join request that another member has forwarded.
-func ForwardedRequest(pr *api.Presenter, carried member.Carried) Newcomer {
+// PresentForwardedRequest converts a join request that another member has forwarded.
+func PresentForwardedRequest(pr *api.Presenter, carried member.Carried) Newcomer {
 	by, request := pr.Who(carried.By), view.PendingJoin{Request: carried.Request}
 	out := Newcomer{
 		ID: carried.Request.Device, Name: carried.Request.Name, Device: carried.Request.DeviceName,
 		Seen: time.UnixMilli(pr.RecordTime(carried.Record)).UTC(),
-		Asks: pr.Localize(people.Wants(pr.View, request)), By: &by, Membership: membershipStep(pr, carried.Request),
+		Asks: pr.Localize(people.DescribeJoinRequest(pr.View, request)), By: &by, Membership: membershipStep(pr,
+			carried.Request),
 	}
-	out.Doubts = api.AppendEach(out.Doubts, view.Doubts(pr.State, carried.Request), pr.Localize)
+	out.Doubts = api.AppendEach(out.Doubts, view.JoinWarnings(pr.State, carried.Request), pr.Localize)
 	return out
 }
 
-// JoinRequest converts a join or recovery request that this computer has received.
-func JoinRequest(pr *api.Presenter, c view.PendingJoin) Newcomer {
+// PresentJoinRequest converts a join or recovery request that this computer has received.
+func PresentJoinRequest(pr *api.Presenter, c view.PendingJoin) Newcomer {
 	out := Newcomer{
 		ID: c.Request.Device, Name: c.Request.Name, Device: c.Request.DeviceName, Seen: c.Seen.UTC(), Words: c.Words(),
-		Asks: pr.Localize(people.Wants(pr.View, c)),
+		Asks: pr.Localize(people.DescribeJoinRequest(pr.View, c)),
 	}
 	if c.Recovers() {
 		of := pr.Who(c.Request.Recovers)
 		out.Of = &of
 		return out
 	}
-	out.Doubts = api.AppendEach(out.Doubts, view.Doubts(pr.State, c.Request), pr.Localize)
+	out.Doubts = api.AppendEach(out.Doubts, view.JoinWarnings(pr.State, c.Request), pr.Localize)
 	out.Membership = membershipStep(pr, c.Request)
 	return out
 }

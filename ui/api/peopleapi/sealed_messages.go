@@ -75,7 +75,7 @@ func listMessages(pr *api.Presenter, q MessagesRequest) (out MessagesResponse, e
 		with, err = pr.FindPerson(q.With)
 	}
 	size, badLimit := q.Rows()
-	about, noSubject := messages.FindMessageSubject(pr.State, q.About)
+	about, noSubject := messages.FindAbout(pr.State, q.About)
 	if err := cmp.Or(err, badLimit, noSubject); err != nil {
 		return out, err
 	}

@@ -228,7 +228,7 @@ func bankConfirmCmd(t *cli.Terminal) *cobra.Command {
 // reviewBankEntries returns the IDs of the undisputed entries that the user can confirm, once the user agrees.
 func reviewBankEntries(t *cli.Terminal, ctx context.Context, account string, yes bool) (ids []string, err error) {
 	var chosen booksapi.BankEntriesResponse
-	for q := (booksapi.BankEntriesRequest{Account: account, Page: api.Page{Limit: api.PageMost}}); ; {
+	for q := (booksapi.BankEntriesRequest{Account: account, Page: api.Page{Limit: api.MaxPageSize}}); ; {
 		page, err := cli.CallRoute(t, ctx, booksapi.BankEntriesRoute, q)
 		if err != nil {
 			return nil, err

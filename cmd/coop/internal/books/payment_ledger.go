@@ -91,7 +91,7 @@ listed separately.`,
 				return err
 			}
 			byDay := func(a, b api.Movement) int { return view.LocalDay(a.Date()).Compare(view.LocalDay(b.Date())) }
-			if !q.ByDay && len(out.Movements) <= api.PageMost && !slices.IsSortedFunc(out.Movements, byDay) {
+			if !q.ByDay && len(out.Movements) <= api.MaxPageSize && !slices.IsSortedFunc(out.Movements, byDay) {
 				t.Note("! rows and balances are in the order of booking. For the order of dates, add --by-day")
 			}
 			if *asCSV {

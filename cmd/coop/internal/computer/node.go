@@ -70,7 +70,7 @@ func printPeers(t *cli.Terminal, out computerapi.PeersResponse) {
 		if b.Heard != nil {
 			seen = t.When(*b.Heard)
 		}
-		if b.Lacks == peers.LacksMost {
+		if b.Lacks == peers.MaxLacking {
 			missing += "+"
 		}
 		t.Note("  %s/%s: changes it may lack: %s; last seen: %s", cli.NameOf(&b.Member), cli.Line(b.Device),

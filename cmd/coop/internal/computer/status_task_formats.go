@@ -17,10 +17,10 @@ import (
 )
 
 var basicTasks = shared.TaskFormats{
-	decide.TaskVote:      {Label: cli.Msg("vote"), ListAll: "coop proposal list", Print: printVoteTask},
-	payments.TaskConfirm: {Label: cli.Msg("accept"), ListAll: "coop ledger", Print: printConfirmTask},
-	people.TaskAdmit:     {Label: cli.Msg("approve"), ListAll: "coop member waiting", Print: printAdmitTask},
-	market.TaskSettle: {
+	decide.TaskVote:            {Label: cli.Msg("vote"), ListAll: "coop proposal list", Print: printVoteTask},
+	payments.TaskAnswerPayment: {Label: cli.Msg("accept"), ListAll: "coop ledger", Print: printConfirmTask},
+	people.TaskAdmit:           {Label: cli.Msg("approve"), ListAll: "coop member waiting", Print: printAdmitTask},
+	market.TaskSettleListing: {
 		Label: cli.Msg("conflict"), ListAll: "coop listing list --mine", Print: printSettleTask,
 	},
 

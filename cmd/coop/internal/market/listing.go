@@ -66,7 +66,7 @@ func (f *listingFlags) bind(c *cobra.Command) {
 }
 
 // read returns the fields whose flags were given. The other fields are nil, so an edit leaves them unchanged.
-func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l market.Listing, err error) {
+func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l market.ListingFields, err error) {
 	if f.offer && f.need {
 		return l, cli.UsageError("use either --offer or --need")
 	}
@@ -75,7 +75,7 @@ func (f *listingFlags) read(t *cli.Terminal, c *cobra.Command) (l market.Listing
 			return l, err
 		}
 	}
-	l = market.Listing{
+	l = market.ListingFields{
 		Title: cli.IfGiven(c, "title", &f.title), Text: cli.IfGiven(c, "text", &f.text),
 		Category: cli.IfGiven(c, "category", &f.category), Price: cli.IfGiven(c, "price", &f.price),
 		Quantity: cli.IfGiven(c, "quantity", &f.quantity), Place: cli.IfGiven(c, "place", &f.place),
@@ -138,7 +138,7 @@ func listingAddCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			cmd := market.AddListing{Listing: l, For: person}
+			cmd := market.AddListing{ListingFields: l, For: person}
 			return t.Sign(c.Context(), cmd, "listing published", "coop listing list --mine")
 		},
 	}
@@ -162,11 +162,12 @@ func listingEditCmd(t *cli.Terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if (l == market.Listing{}) == (restore == "") {
+			if (l == market.ListingFields{}) == (restore == "") {
 				return cli.UsageError(
 					"give either the fields to change, such as --price, or an earlier version with --restore")
 			}
-			return t.Sign(c.Context(), market.EditListing{ID: a[0], Listing: l, Restore: restore}, "listing updated")
+			return t.Sign(c.Context(), market.EditListing{ID: a[0], ListingFields: l, Restore: restore},
+				"listing updated")
 		},
 	}
 	f.bind(c)

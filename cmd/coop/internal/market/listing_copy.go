@@ -15,7 +15,7 @@ import (
 
 // CopyListings copies the user's open listings from a predecessor.
 func CopyListings(t *cli.Terminal, ctx context.Context, old *start.Old) (api.CommandResult, error) {
-	cmd := market.BringListings{Listings: []market.Listing{}}
+	cmd := market.BringListings{Listings: []market.ListingFields{}}
 	for _, d := range old.Drafts(t.Now()) {
 		photos, err := copyPhotos(t, ctx, old, d.Photos)
 		if err != nil {

@@ -91,7 +91,7 @@ func (p *planner) salesPaidBy(l *Line) (all []sale.Sale) {
 		cart, all := debts.SalesOfCustomer(p.View, x)
 		rest := l.Key.Amount
 		for _, x := range cart {
-			rest -= max(0, debts.StillDue(p.State, x))
+			rest -= max(0, debts.DueForSale(p.State, x))
 		}
 		if rest == 0 {
 			return cart
@@ -113,7 +113,7 @@ func (p *planner) divideAmongSales(l *Line) {
 	}
 	var parts []Line
 	for _, x := range p.salesPaidBy(l) {
-		if due := debts.StillDue(p.State, x); x.Unit == p.Account.Unit && due > 0 {
+		if due := debts.DueForSale(p.State, x); x.Unit == p.Account.Unit && due > 0 {
 			parts = append(parts, l.part(len(parts), due, x.Payee, debts.SalePurpose(x, due)))
 		}
 	}

@@ -36,7 +36,7 @@ func passVote(c webtest.BooksCoop, effects ...string) {
 
 // buy has a member buy something from Ana in a deal.
 func buy(c webtest.BooksCoop, h *nodetest.House, amount string) {
-	offer := c.Do(c.Ana, market.AddListing{Listing: webtest.ListingCalled("Bread for " + amount)})
+	offer := c.Do(c.Ana, market.AddListing{ListingFields: webtest.ListingCalled("Bread for " + amount)})
 	deal := c.Do(h, market.RequestDeal{Listing: offer, Amount: amount})
 	c.Do(c.Ana, market.AcceptDeal{Deal: deal})
 	c.Do(h, market.ReceiveDeal{Deal: deal})

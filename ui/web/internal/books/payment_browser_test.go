@@ -44,7 +44,7 @@ func TestPaymentsWorkInBrowser(t *testing.T) {
 func payingOwnerOfNeed(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	need := others[0].Does(market.AddListing{
-		Listing: market.Listing{Kind: new("need"), Title: new("Carry flour"), Price: new("2 euro")}})
+		ListingFields: market.ListingFields{Kind: new("need"), Title: new("Carry flour"), Price: new("2 euro")}})
 	nodetest.AwaitSame(ana, others[0])
 	tab := webtest.OpenTab(t, ctx, ana)
 	tab.Open("/money/pay?to=Bo&for=" + need.String())
@@ -135,7 +135,7 @@ func payingThroughThirdNode(t *testing.T, ctx context.Context) {
 	street.Meet(ana, dev)
 	dev.Await("Ana is connected", func(v *view.View) bool { return peers.Connected(v, ana.See().Device) })
 	nodetest.AwaitSame(all...)
-	if nodetest.Ask(dev, peers.Reachable) {
+	if nodetest.Ask(dev, peers.TellersReachable) {
 		t.Fatal("the tellers are known to be reachable already, so the payment would need no check")
 	}
 	tab := webtest.OpenTab(t, ctx, dev)

@@ -20,7 +20,7 @@ func TestPayerIsLedToTheOpenRequest(t *testing.T) {
 	bo, all := others[0], append(others, ana)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)
 	post := func(title string) string {
-		return bo.Does(market.AddListing{Listing: market.Listing{Kind: new("need"), Title: &title}}).String()
+		return bo.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("need"), Title: &title}}).String()
 	}
 	need, unrelated := post("Carry <b>flour</b>"), post("Paint")
 	nodetest.AwaitSame(all...)

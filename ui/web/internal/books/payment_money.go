@@ -110,7 +110,7 @@ func (d *moneyPage) loadOverview(pr *api.Presenter, unit string) error {
 			d.Account = b
 		}
 	}
-	all := api.Page{Limit: api.PageMost}
+	all := api.Page{Limit: api.MaxPageSize}
 	pending, err := booksapi.PaymentsRoute.Answer(pr, booksapi.PaymentsRequest{Who: me, Status: "pending", Page: all})
 	if err != nil {
 		return err

@@ -41,7 +41,7 @@ var moneySubject = kit.Subject{
 	},
 	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		return map[view.TaskKind]kit.TaskStyle{
-			payments.TaskConfirm: {
+			payments.TaskAnswerPayment: {
 				Tab: kit.MoneyMenu, Heading: f.Say("Payments"), ID: "to-answer", MorePath: kit.MoneyMenu,
 			},
 			books.TaskPayExpense: {

@@ -382,7 +382,7 @@ func moneyPages(t *testing.T, ctx context.Context) {
 	ask := others[1].Does(payments.Request{Who: "Ana", Amount: "6.60", Unit: "euro",
 		Note: "Two sunflower loaves, picked up by your son"})
 	ana.Does(payments.Pay{Who: "Chiara Ferrò", Amount: "3", Unit: "euro", Note: "Flour"})
-	need := others[0].Does(market.AddListing{Listing: market.Listing{Kind: new("need"),
+	need := others[0].Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("need"),
 		Title: new("Carry flour upstairs")}})
 	nodetest.AwaitSame(all...)
 	ana.Does(payments.Pay{Who: "Bo Lindqvist", Amount: "1.30", Unit: "hour", Note: "Flour"})
@@ -480,7 +480,7 @@ func TestReversedPaymentGetsAWarning(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
 	post := func(h *nodetest.House, kind string) string {
-		return h.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: new(h.Name + " " + kind)}}).String()
+		return h.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: new(h.Name + " " + kind)}}).String()
 	}
 	boNeed, boOffer, myNeed, myOffer := post(bo, "need"), post(bo, "offer"), post(ana, "need"), post(ana, "offer")
 	nodetest.AwaitSame(append(others, ana)...)

@@ -14,7 +14,7 @@ func TestRoundedTimeIsShownBeforeItIsPaid(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, bo := webtest.OpenAsMember(t, ana), others[0]
 	received := bo.Does(payments.Pay{Who: "Ana", Amount: "1"}).String()
-	offer := bo.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Tea"), Price: new("20 min")}})
+	offer := bo.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Tea"), Price: new("20 min")}})
 	nodetest.AwaitSame(ana, bo)
 	ana.Does(payments.Accept{Payment: received})
 	nodetest.AwaitSame(ana, bo)

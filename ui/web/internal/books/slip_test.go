@@ -125,11 +125,11 @@ func TestSlipsKeepTheLimitsTogether(t *testing.T) {
 
 func TestOfferOfAPaperMemberFollowsThem(t *testing.T) {
 	c := newPaperBank(t)
-	id := c.bo.Does(market.AddListing{Listing: webtest.ListingCalled("Sewing"), For: maeve}).String()
+	id := c.bo.Does(market.AddListing{ListingFields: webtest.ListingCalled("Sewing"), For: maeve}).String()
 	c.sync()
 	claim := webtest.ListingCalled("Knitting")
 	claim.Tags = &[]string{"for:" + c.bo.Whom(maeve), "was:" + id}
-	stranger := c.ana.Does(market.AddListing{Listing: claim})
+	stranger := c.ana.Does(market.AddListing{ListingFields: claim})
 	webtest.WantText(t, c.ana.Get("/offers"), "Sewing")
 	c.ana.Refuses(market.CloseListing{ID: id}, "field/of-another")
 	c.ana.Does(market.Erase{ID: stranger.String()})

@@ -161,7 +161,7 @@ func (d *taxPage) fillReport(pr *api.Presenter, r *kit.Request, q booksapi.TaxRe
 	d.Warnings = slices.DeleteFunc(slices.Clone(report.Warnings), func(w *api.Localized) bool {
 		return w.Code == "tax/changed-since"
 	})
-	books := tax.NewTaxBooks(pr.View, report.Unit)
+	books := tax.NewBooks(pr.View, report.Unit)
 	for i := range 4 {
 		q := quarterOf(pr.Today().Time()).Add(-i)
 		_, isFiled := books.Covering(bank.DayOf(q.start))
@@ -219,8 +219,8 @@ func showTax(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // usesPaymentDays reports whether the return for the first day of q went by day of payment, or else the latest one.
 func usesPaymentDays(pr *api.Presenter, q booksapi.TaxReportRequest) bool {
-	unit, _ := tax.FindTaxUnit(pr.State, q.Unit)
-	books := tax.NewTaxBooks(pr.View, unit)
+	unit, _ := tax.FindUnit(pr.State, q.Unit)
+	books := tax.NewBooks(pr.View, unit)
 	if filed, err := books.Find(cmp.Or(q.From, billing.UsualBillingDay(pr.View).String())); err == nil {
 		return filed.Filed.Days.ByPayment
 	}

@@ -69,7 +69,7 @@ func (c oldCoop) book(cents int64, day time.Time) {
 
 // buyBread has Chiara buy from Ana in a deal.
 func (c oldCoop) buyBread(cents int64) {
-	offer := c.Ana.Does(nodetest.AsEarlierRelease(market.AddListing{Listing: webtest.ListingCalled("Bread")}))
+	offer := c.Ana.Does(nodetest.AsEarlierRelease(market.AddListing{ListingFields: webtest.ListingCalled("Bread")}))
 	c.Sync()
 	id := c.sign(c.Chi, deal.KindRequest, deal.RequestBody{
 		Listing: offer, Title: "Bread", With: c.Ana.See().Me.ID, Count: 1, Unit: "euro", Amount: cents,

@@ -73,7 +73,7 @@ func TestOwnDevicesAreNotTheCoop(t *testing.T) {
 
 	street.Part(ana)
 	bo.Does(payments.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
-	bo.Await("the laptop's copy", func(*view.View) bool { return len(nodetest.Ask(bo, peers.Kept)) == 0 })
+	bo.Await("the laptop's copy", func(*view.View) bool { return len(nodetest.Ask(bo, peers.Unshared)) == 0 })
 	page := webtest.OpenAsMember(t, bo).Get("/offers")
 	if !strings.Contains(page, "Not delivered yet") || strings.Contains(page, "Up to date") {
 		t.Error("the status takes Bo's laptop for another member")

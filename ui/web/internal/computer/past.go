@@ -81,7 +81,7 @@ func readPast(r *kit.Request) (string, error) {
 
 // fitPage truncates rows to the size of a page and returns the number of rows removed.
 func fitPage[T any](rows *[]T) int {
-	more := max(0, len(*rows)-api.PageMost)
+	more := max(0, len(*rows)-api.MaxPageSize)
 	*rows = (*rows)[:len(*rows)-more]
 	return more
 }

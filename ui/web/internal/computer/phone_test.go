@@ -170,7 +170,7 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 	other := nodetest.Found(t, nodetest.NewStreet(), "Zed")
 	webtest.WantText(t, b.PostExpecting("/sync/connect", http.StatusConflict, "code", other.Code(0)), "belongs to another co-op")
 	webtest.WantText(t, b.Post("/sync/connect", "code", poster), "Connected to your co-op")
-	bo.Await("the vote being sent", func(*view.View) bool { return len(nodetest.Ask(bo, peers.Kept)) == 0 })
+	bo.Await("the vote being sent", func(*view.View) bool { return len(nodetest.Ask(bo, peers.Unshared)) == 0 })
 	if header := b.Get("/sync/header"); strings.Contains(header, `class="unsent`) {
 		t.Errorf("the notice stays after the vote was sent:\n%s", header)
 	}

@@ -40,7 +40,7 @@ const deviceInUse = "in use"
 func listDevices(pr *api.Presenter) (deviceList, error) {
 	own, err := computerapi.DevicesRoute.Answer(pr, api.Nothing{})
 	list := deviceList{
-		Misses: tellers.Misses(pr.View),
+		Misses: tellers.MissesOwnDevice(pr.View),
 
 		HasTeller: slices.ContainsFunc(own.Devices, func(d peopleapi.Device) bool { return d.Teller }),
 	}

@@ -198,7 +198,7 @@ func TestSyncPageFollowsItsPeers(t *testing.T) {
 	b := webtest.OpenAsMember(t, others[0])
 	webtest.WantText(t, b.Get("/sync"), "Connected to Ana", "Has them all", "They can be confirmed now.")
 	webtest.WantText(t, b.Post("/sync"), "Sync started")
-	others[0].Does(market.AddListing{Listing: webtest.ListingCalled("Bread")})
+	others[0].Does(market.AddListing{ListingFields: webtest.ListingCalled("Bread")})
 	others[0].Await("that Ana has the bread", func(v *view.View) bool { return v.Peers[0].Equal })
 	street.Part(ana)
 	others[0].Await("alone", func(v *view.View) bool { return len(v.Peers) == 0 })

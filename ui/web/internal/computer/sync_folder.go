@@ -11,7 +11,7 @@ func describeFolder(pr *api.Presenter, r *kit.Request) *api.FolderResponse {
 	if r.Backend.SharedFolder == nil {
 		return nil
 	}
-	return new(computerapi.SharedFolder(pr))
+	return new(computerapi.PresentSharedFolder(pr))
 }
 
 // chooseFolder sets the shared folder. Without a path, it stops using one.

@@ -25,7 +25,7 @@ func TestBothSidesLearnOfRateLimits(t *testing.T) {
 	text := strings.Repeat("🥕", 10_000)
 	var list market.BringListings
 	for i := range replica.Burst/len(text) + 20 {
-		list.Listings = append(list.Listings, market.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Carrots ", i)), Text: &text})
+		list.Listings = append(list.Listings, market.ListingFields{Kind: new("offer"), Title: new(fmt.Sprint("Carrots ", i)), Text: &text})
 	}
 	bo.Does(list)
 	a, b := webtest.OpenAsMember(t, ana), webtest.OpenAsMember(t, bo)

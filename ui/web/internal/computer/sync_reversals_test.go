@@ -164,7 +164,7 @@ func TestTellerIsAskedAfterAWeekAlone(t *testing.T) {
 	}
 	a.Post("/settings", "do", "rename", "name", "Anne") // one answer lasts for a day
 	street.Meet(ana, bo)
-	ana.Await("the end of the warning", func(v *view.View) bool { return tellers.Unsynced(v) == nil })
+	ana.Await("the end of the warning", func(v *view.View) bool { return tellers.UnsyncedWarning(v) == nil })
 }
 
 func reversalPages(t *testing.T, ctx context.Context) {

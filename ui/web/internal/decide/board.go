@@ -68,7 +68,7 @@ func (b boardCard) FormPath(effect string) string {
 		"unit": {b.Unit}, "ceiling": {shared.PresetAmount(b.Ceiling)}, "total": {shared.PresetAmount(b.Total)},
 	}
 	for _, g := range b.Groups {
-		query.Set(decide.SeatsField(g.Class), strconv.Itoa(g.Seats))
+		query.Set(decide.SeatsFieldName(g.Class), strconv.Itoa(g.Seats))
 	}
 	return "/decisions/new?" + query.Encode()
 }

@@ -90,7 +90,7 @@ func TestClassesAreProposedAndShown(t *testing.T) {
 	c.sayYes(c.proposeFromLink(t, "/classes", "Move people here"), 0, 1, 2)
 	webtest.CheckPageTexts(t, dee, "/classes", "You are in this class. Its members have no vote.", "!Propose")
 
-	at := c.proposeFromLink(t, "/boards", "Propose a new board", "name", "Board", "seats", "2", decide.SeatsField("Workers"), "1")
+	at := c.proposeFromLink(t, "/boards", "Propose a new board", "name", "Board", "seats", "2", decide.SeatsFieldName("Workers"), "1")
 	webtest.CheckPageTexts(t, dee, at, "your class of member has no vote")
 	bo.Post(at, "do", "vote", "option", "no")
 	c.sync()

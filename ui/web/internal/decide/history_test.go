@@ -99,7 +99,7 @@ func TestConflictsAreShownUntilResolved(t *testing.T) {
 	street.Part(phone)
 	for i, h := range []*nodetest.House{ana, phone} {
 		price := []string{"4 euro", "5 euro"}[i]
-		h.Does(market.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: market.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: strings.TrimPrefix(at, "/offers/"), ListingFields: market.ListingFields{Price: &price}})
 	}
 	street.Meet(ana, phone)
 	nodetest.AwaitSame(ana, phone)
@@ -144,7 +144,7 @@ func historyPages(t *testing.T, ctx context.Context) {
 	older := webtest.HiddenValue(a.Get(jam+"/edit"), "base")
 	street.Part(phone)
 	for price, h := range map[string]*nodetest.House{"3 euro/jar": ana, "4 euro/jar": phone} {
-		h.Does(market.EditListing{ID: strings.TrimPrefix(jam, "/offers/"), Listing: market.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: strings.TrimPrefix(jam, "/offers/"), ListingFields: market.ListingFields{Price: &price}})
 	}
 	for by, says := range map[*nodetest.House]string{ana: "Close the gate.", phone: "Close the window."} {
 		by.Does(decide.EditText{Draft: draft, Text: says})

@@ -69,9 +69,9 @@ func TestRestoringAListingsConflictNeedsAChoice(t *testing.T) {
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, phone)
 	phone.Await("it is let in", nodetest.Joined)
-	id := ana.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
+	id := ana.Does(market.AddListing{ListingFields: webtest.ListingCalled("Jam")}).String()
 	describe := func(text string) market.EditListing {
-		return market.EditListing{ID: id, Listing: market.Listing{Text: &text}}
+		return market.EditListing{ID: id, ListingFields: market.ListingFields{Text: &text}}
 	}
 	ana.Does(describe("A jar has 200 grams."))
 	nodetest.AwaitSame(ana, phone)
@@ -80,7 +80,7 @@ func TestRestoringAListingsConflictNeedsAChoice(t *testing.T) {
 	phone.Does(describe("A jar has 300 grams."))
 	street.Meet(ana, phone)
 	nodetest.AwaitSame(ana, phone)
-	good := ana.Does(market.EditListing{ID: id, Listing: market.Listing{Place: new("Depot")}}).String()
+	good := ana.Does(market.EditListing{ID: id, ListingFields: market.ListingFields{Place: new("Depot")}}).String()
 	ana.Does(describe("Sold out"))
 
 	ana.Refuses(market.EditListing{ID: id, Restore: good}, "version/conflict")

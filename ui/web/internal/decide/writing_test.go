@@ -32,7 +32,7 @@ func TestEditorIsLoadedOnlyForWriting(t *testing.T) {
 
 func TestEditorRequestsRefuseBadInput(t *testing.T) {
 	ana := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	listing := ana.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")}).String()
+	listing := ana.Does(market.AddListing{ListingFields: webtest.ListingCalled("Jam")}).String()
 	for _, c := range []struct{ action, body string }{
 		{"open", `{"doc": `},
 		{"open", `{"doc": "` + listing + `", "client": "12345678"}`},

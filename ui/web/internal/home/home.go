@@ -114,7 +114,7 @@ func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 
 // awaitedTellers returns the other people for whose computers confirmations wait.
 func awaitedTellers(pr *api.Presenter) (owners []api.Who) {
-	if pr.Sample || peers.Reachable(pr.View) {
+	if pr.Sample || peers.TellersReachable(pr.View) {
 		return nil
 	}
 	for _, teller := range tellers.Tellers(pr.View) {

@@ -73,7 +73,7 @@ func TestHiddenPartsStayWithTheirUsers(t *testing.T) {
 	bo := others[0]
 	bo.Does(payments.CancelExpense{Expense: bo.Does(payments.ClaimExpense{Amount: "3 euro", Note: "Soap"}).String()})
 	bo.Does(work.AddHours{Hours: "2"})
-	bo.Does(market.AddListing{Listing: webtest.ListingCalled("Jam")})
+	bo.Does(market.AddListing{ListingFields: webtest.ListingCalled("Jam")})
 	webtest.WantText(t, webtest.OpenAsMember(t, bo).PostExpecting("/manage/menus", http.StatusConflict, "do", "save", "main", "shop"),
 		"Only membership admins can change the menus")
 	webtest.OpenAsMember(t, ana).Post("/manage/menus", "do", "save", "main", "orders")

@@ -100,7 +100,7 @@ func TestDesktopNoticesNeedConsentAndGiveOnlyACount(t *testing.T) {
 	await(`self.listens`) // earlier changes would not be announced
 	kind, title := "offer", "Bread for nobody else to read"
 	for range 3 {
-		bo.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title}})
+		bo.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title}})
 	}
 	nodetest.AwaitSame(ana, bo)
 	await(`self.told.length > 0`)

@@ -57,8 +57,8 @@ func (s *Site) checkOpen(pr *api.Presenter, p Route) error {
 	return nil
 }
 
-// pageView returns the presenter from which pages are built.
-func (r *Request) pageView(v *view.View) *api.Presenter {
+// pagePresenter returns the presenter from which pages are built.
+func (r *Request) pagePresenter(v *view.View) *api.Presenter {
 	v.Sample = r.Server.Sample
 	return api.NewPresenter(v.ForPages(), r.Speaker())
 }

@@ -64,7 +64,7 @@ func (r *Request) Show(p Route) {
 			r.Backend.Node.Probe()
 		}
 		asked := r.Backend.Node.Read(r.Context(), func(v *view.View) {
-			pr := r.pageView(v)
+			pr := r.pagePresenter(v)
 			r.limits = limitsOf(pr)
 			r.Translator = r.Server.withNouns(r.Translator, pr.Nouns)
 			r.Now = v.Now
@@ -138,7 +138,7 @@ func (r *Request) ReadView(at func(*api.Presenter) error) (err error) {
 	}
 	asked := r.Backend.Node.Read(r.Context(), func(v *view.View) {
 		var pr *api.Presenter
-		if pr, err = r.pageView(v).OnBehalfOfOwner(node.Behalf(r.Context())); err == nil {
+		if pr, err = r.pagePresenter(v).OnBehalfOfOwner(node.Behalf(r.Context())); err == nil {
 			err = at(pr)
 		}
 		if err != nil {

@@ -21,7 +21,7 @@ func TestDisputeIsMediated(t *testing.T) {
 		defer nodetest.AwaitSame(ana, bo, chiara)
 		return h.Does(cmd).String()
 	}
-	saw := do(ana, market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Saw"), Price: new("1 euro")}})
+	saw := do(ana, market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Saw"), Price: new("1 euro")}})
 	id := do(bo, market.RequestDeal{Listing: saw})
 	do(ana, market.AcceptDeal{Deal: id})
 	do(bo, market.DisputeDeal{Deal: id})

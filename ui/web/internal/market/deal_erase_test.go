@@ -18,11 +18,11 @@ import (
 func TestDealsTitleGoesWithItsListing(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], webtest.OpenAsMember(t, ana)
-	lift := ana.Does(market.AddListing{Listing: webtest.ListingCalled("Lift to dialysis")}).String()
+	lift := ana.Does(market.AddListing{ListingFields: webtest.ListingCalled("Lift to dialysis")}).String()
 	nodetest.AwaitSame(ana, bo)
 	id := bo.Does(market.RequestDeal{Listing: lift, Amount: "1 hour"})
 	nodetest.AwaitSame(ana, bo)
-	ana.Does(market.EditListing{ID: lift, Listing: market.Listing{Title: new("Lift to the dialysis unit")}})
+	ana.Does(market.EditListing{ID: lift, ListingFields: market.ListingFields{Title: new("Lift to the dialysis unit")}})
 	page := "/deals/" + id.String()
 	webtest.CheckPageTexts(t, a, page, "Lift to dialysis", "Lift to the dialysis unit")
 

@@ -33,7 +33,7 @@ func (tr traders) do(h *nodetest.House, cmd command.Command) string {
 }
 
 func (tr traders) postListing(h *nodetest.House, kind, title, price string) string {
-	return tr.do(h, market.AddListing{Listing: market.Listing{Kind: &kind, Title: &title, Price: &price}})
+	return tr.do(h, market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &title, Price: &price}})
 }
 
 // agreed returns an accepted deal on one of Ana's listings.
@@ -122,7 +122,7 @@ func TestDealPagesGuardTheAmount(t *testing.T) {
 	lesson := tr.postListing(tr.ana, "offer", "Lesson <b>", "1 hour")
 	form := "/offers/" + lesson + "/request"
 	webtest.WantText(t, b.Post(form, "do", "look", "count", "2"), "Lesson <b>", "You will pay 2 h")
-	tr.do(tr.ana, market.EditListing{ID: lesson, Listing: market.Listing{Price: new("2 hour")}})
+	tr.do(tr.ana, market.EditListing{ID: lesson, ListingFields: market.ListingFields{Price: new("2 hour")}})
 	webtest.WantText(t, b.PostExpecting(form, http.StatusConflict, "do", "sign", "count", "2", "total", "2.00 hour"), "price has changed")
 
 	id := tr.agreed(market.RequestDeal{Listing: lesson})

@@ -143,7 +143,7 @@ func showEditListing(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // parseListingForm returns the listing that the submitted form describes.
-func parseListingForm(r *kit.Request) (l market.Listing, err error) {
+func parseListingForm(r *kit.Request) (l market.ListingFields, err error) {
 	price := shared.StoredPrice(r.Server.WithLatestNouns(r.Translator), r.Typed("price"))
 	field := func(name string) *string { return new(r.Typed(name)) }
 	ends := int64(0)
@@ -154,7 +154,7 @@ func parseListingForm(r *kit.Request) (l market.Listing, err error) {
 		}
 		ends = listing.EndOfDay(last).UnixMilli()
 	}
-	return market.Listing{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
+	return market.ListingFields{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
 		Category: field("category"), Quantity: field("quantity"), Place: field("place"), Expires: &ends,
 		Photos: shared.PhotosToKeep(r)}, nil
 }
@@ -172,7 +172,8 @@ func addListing(r *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return r.SignAndOpen("/offers/", market.AddListing{Listing: l, For: r.Typed("who"), Shared: changedSharing(r)})
+	return r.SignAndOpen("/offers/",
+		market.AddListing{ListingFields: l, For: r.Typed("who"), Shared: changedSharing(r)})
 }
 
 func saveListing(r *kit.Request) (string, error) {
@@ -184,7 +185,7 @@ func saveListing(r *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := market.EditListing{ID: r.PathValue("id"), Listing: l, Base: base, Shared: changedSharing(r)}
+	cmd := market.EditListing{ID: r.PathValue("id"), ListingFields: l, Base: base, Shared: changedSharing(r)}
 	next, err := signListingChange(r, cmd)
 	return next, kit.IgnoreUnchanged(err)
 }
@@ -209,7 +210,8 @@ const renewalPeriod = 30 * 24 * time.Hour
 
 func renewListing(r *kit.Request) (string, error) {
 	ends := r.Server.Now().Add(renewalPeriod).UnixMilli()
-	return signListingChange(r, market.EditListing{ID: r.PathValue("id"), Listing: market.Listing{Expires: &ends}})
+	return signListingChange(r,
+		market.EditListing{ID: r.PathValue("id"), ListingFields: market.ListingFields{Expires: &ends}})
 }
 
 // listingHelpers has the template helpers for listings and price lists.

@@ -23,7 +23,7 @@ func importPriceList(h *nodetest.House, n int) {
 		file += fmt.Sprintf("Product %03d,%d.5,%s,%s\n", i, n-i, []string{"Fruit", "Grain", "Dairy"}[i%3],
 			[]string{"Hill Farm", "Old Mill"}[i%2])
 	}
-	h.Does(market.Import{File: []byte(file), Unit: "euro"})
+	h.Does(market.ImportListings{File: []byte(file), Unit: "euro"})
 }
 
 // TestListingsWorkInBrowser checks the listings and the ballot in a real browser.
@@ -47,7 +47,7 @@ func helperIsPaid(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	post := func(kind string) string {
-		return ana.Does(market.AddListing{Listing: market.Listing{Kind: &kind, Title: &kind, Price: new("2 euro")}}).String()
+		return ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: &kind, Title: &kind, Price: new("2 euro")}}).String()
 	}
 	need, offer := post("need"), post("offer")
 	nodetest.AwaitSame(ana, bo)
@@ -84,7 +84,7 @@ func priceNeedsNoUnit(t *testing.T, ctx context.Context) {
 
 func priceListDoesNotBuryOffers(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
-	others[0].Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Bread"), Price: new("2 euro"),
+	others[0].Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Bread"), Price: new("2 euro"),
 		Text: new("# Rye\n\n**Fresh** on _Fridays_")}})
 	nodetest.AwaitSame(ana, others[0])
 	importPriceList(ana, 122)

@@ -27,7 +27,7 @@ func TestListingForAMemberWithoutADevicePaysThem(t *testing.T) {
 	for listing := range tr.ana.See().State.Listings.All() {
 		id = listing.String()
 	}
-	tr.do(tr.ana, market.EditListing{ID: id, Listing: market.Listing{Tags: &[]string{"mending"}}})
+	tr.do(tr.ana, market.EditListing{ID: id, ListingFields: market.ListingFields{Tags: &[]string{"mending"}}})
 	webtest.CheckPageTexts(t, b, "/offers/"+id, "Edith", "Contact: Ana", "mending", "Pay for this offer", "!for:",
 		"!Request this offer")
 	webtest.CheckPageTexts(t, b, "/offers?owner=Edith", "Sewing")
@@ -39,7 +39,7 @@ func TestListingForAMemberWithoutADevicePaysThem(t *testing.T) {
 	}
 	for code, cmd := range map[string]command.Command{
 		"deal/listed-for":    market.RequestDeal{Listing: id},
-		"listing/not-helped": market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Darning")}, For: "Edith"},
+		"listing/not-helped": market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Darning")}, For: "Edith"},
 	} {
 		if _, err := tr.bo.Do(t.Context(), cmd); !reason.Is(err, code) {
 			t.Errorf("got %v, want %s", err, code)

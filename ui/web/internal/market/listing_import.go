@@ -22,14 +22,14 @@ type importPage struct {
 // Changes returns the changes that the preview lists, large ones first.
 func (p importPage) Changes() []market.ImportChange {
 	all := market.LargeChangesFirst(p.Plan.Changes)
-	return all[:min(len(all), api.PageMost)]
+	return all[:min(len(all), api.MaxPageSize)]
 }
 
 // MoreChanges returns the number of changes that the preview leaves out.
-func (p importPage) MoreChanges() int { return max(0, len(p.Plan.Changes)-api.PageMost) }
+func (p importPage) MoreChanges() int { return max(0, len(p.Plan.Changes)-api.MaxPageSize) }
 
 // Missing returns the first titles of the listings that the file no longer has.
-func (p importPage) Missing() []string { return p.Plan.Gone[:min(len(p.Plan.Gone), api.PageMost)] }
+func (p importPage) Missing() []string { return p.Plan.Gone[:min(len(p.Plan.Gone), api.MaxPageSize)] }
 
 // Warnings returns the first notes about reused codes and duplicate rows.
 func (p importPage) Warnings() []*api.Localized {
@@ -46,9 +46,9 @@ func showImport(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
 }
 
 // importOf returns the command that imports an uploaded price list with the posted choices.
-func importOf(r *kit.Request, u shared.PriceListUpload) market.Import {
+func importOf(r *kit.Request, u shared.PriceListUpload) market.ImportListings {
 	o := u.Options
-	return market.Import{
+	return market.ImportListings{
 		File: u.File, Unit: o.Unit, Decimals: o.Decimals, List: o.List, Encoding: o.Encoding, Sheet: o.Sheet,
 		HeaderRow: o.HeaderRow, Roles: o.Roles,
 		CloseGone: r.Typed("close") != "", TrustCodes: r.Typed("trust") != "",
@@ -69,7 +69,7 @@ func planImport(r *kit.Request, p importPage) error {
 	if p.Upload.List.Err() != nil {
 		return nil
 	}
-	q := marketapi.ImportRequest{Import: importOf(r, p.Upload), Look: true}
+	q := marketapi.ImportRequest{ImportListings: importOf(r, p.Upload), Look: true}
 	plan, err := kit.Call(r, marketapi.ImportRoute, q)
 	if err == nil {
 		p.Plan = &plan
@@ -86,7 +86,7 @@ func importListings(r *kit.Request) (string, error) {
 	if !u.Reviewed || r.Typed("trust") != r.Typed("shown-trust") {
 		return kit.ShowAgain, planImport(r, importPage{Upload: u, Stale: true})
 	}
-	q := marketapi.ImportRequest{Import: importOf(r, u)}
+	q := marketapi.ImportRequest{ImportListings: importOf(r, u)}
 	out, err := api.Call(context.WithoutCancel(r.IdempotentContext()), r.Backend.Client, marketapi.ImportRoute, q)
 	if err != nil {
 		return "", cmp.Or(planImport(r, importPage{Upload: u}), err)

@@ -20,7 +20,7 @@ const importPath = "/offers/import"
 
 func uploadPages(t *testing.T, ctx context.Context) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
-	ana.Does(market.Import{File: []byte("SKU;Name;Price\n1;Honey;3,10\n2;Apples;2,90\n"), Unit: "euro"})
+	ana.Does(market.ImportListings{File: []byte("SKU;Name;Price\n1;Honey;3,10\n2;Apples;2,90\n"), Unit: "euro"})
 	file := "SKU;Name;Menge;Einheit;Preis (EUR);Regal\nHof\n1;Honey;500;g;6,90;A\n2;K\x8ase;250;g;4,50;B\n"
 	a := webtest.OpenAsMember(t, ana)
 	webtest.Run(t, ctx, webtest.Navigate(a.BaseURL+a.Server.Ticket()))

@@ -25,7 +25,7 @@ func offerPages(t *testing.T, ctx context.Context) {
 		"offer-history": e.Mine + "/history", "offer-version": e.Mine + "/history/" + strings.TrimPrefix(e.Mine, "/offers/"),
 	})
 	importPriceList(e.Bo, 130)
-	need := e.Ana.Does(market.AddListing{Listing: market.Listing{Kind: new("need"), Title: new("Help with the shelves"),
+	need := e.Ana.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("need"), Title: new("Help with the shelves"),
 		Category: new("Repairs"), Price: new("90 min"), Expires: new(e.Ana.Now().AddDate(0, 1, 0).UnixMilli()),
 		Text: new("# Two shelves\n\n**Tools** are here.\n\n- drill\n- screws\n\nday|time\n---|--:\nMonday|10:00")}})
 	nodetest.AwaitSame(e.Ana.House, e.Bo)

@@ -40,7 +40,7 @@ var listingSubject = kit.Subject{
 	},
 	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
 		return map[view.TaskKind]kit.TaskStyle{
-			market.TaskSettle: {
+			market.TaskSettleListing: {
 				Tab: kit.OffersMenu, Heading: f.Say("Edit conflicts"), ID: "to-settle", MorePath: "/offers?which=mine",
 			},
 		}

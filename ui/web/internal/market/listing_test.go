@@ -85,7 +85,7 @@ func TestStaleListingFormUndoesNoEdit(t *testing.T) {
 	nodetest.AwaitSame(ana, phone)
 	street.Part(phone)
 	for price, h := range map[string]*nodetest.House{"6 euro": ana, "7 euro": phone} {
-		h.Does(market.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: market.Listing{Price: &price}})
+		h.Does(market.EditListing{ID: strings.TrimPrefix(at, "/offers/"), ListingFields: market.ListingFields{Price: &price}})
 	}
 	street.Meet(ana, phone)
 	nodetest.AwaitSame(ana, phone)
@@ -110,7 +110,7 @@ func listingForms(t *testing.T, covered map[string]bool) {
 	a.Send(jam, "reopen")
 	a.Send(jam, "close") // not a repeat, because it was reopened in between
 	a.Send(strings.Replace(jam, "/offers/", "/erase/", 1), "")
-	bread := "/offers/" + a.ByBo(market.AddListing{Listing: webtest.ListingCalled("Bread")})
+	bread := "/offers/" + a.ByBo(market.AddListing{ListingFields: webtest.ListingCalled("Bread")})
 	a.Send(bread, "hide", "why", "Spam")
 	a.Send(bread, "show", "why", "A mistake")
 }

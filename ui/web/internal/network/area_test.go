@@ -42,7 +42,7 @@ func newValley(t *testing.T) valley {
 	l := webtest.ListingCalled("Guitar lesson")
 	l.Text, l.Price, l.Expires = new("For beginners"), new("1.5 hour"), new(time.Now().AddDate(0, 1, 0).UnixMilli())
 	l.Tags = new(outside.Copy{Address: teacherAt}.Draft().Tags)
-	id := ana.Does(market.AddListing{Listing: l})
+	id := ana.Does(market.AddListing{ListingFields: l})
 	nodetest.AwaitSame(ana, others[0])
 	return valley{ana, others[0], id.String()}
 }

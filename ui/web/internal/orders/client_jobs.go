@@ -109,7 +109,7 @@ func (f orderHelpers) Weekday(name string) template.HTML {
 func showNewJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := jobPage{New: true, Clients: clientOptions(pr, nil), Options: workerOptions(pr, nil), Sale: r.Query("booking")}
 	err := checkPlanner(pr)
-	var booked work.Booked
+	var booked work.BookingToPlan
 	if err == nil && d.Sale != "" {
 		booked, err = work.FindBooking(pr.View, d.Sale)
 	}

@@ -233,7 +233,7 @@ func (d *supplyDayPage) trySettling(pr *api.Presenter, list []order.Order) {
 	var unconfirmed, unpaid int64
 	for _, c := range d.Customers {
 		x, _ := pr.State.Sales.Sales.Get(c.ID)
-		due := debts.StillDue(pr.State, x)
+		due := debts.DueForSale(pr.State, x)
 		unconfirmed, unpaid = unconfirmed+max(0, x.Due()-due), unpaid+max(0, due)
 	}
 	d.Unconfirmed, d.Unpaid = d.format(pr, unconfirmed), d.format(pr, unpaid)

@@ -59,7 +59,7 @@ func newHub(t *testing.T) hub {
 
 // request orders a veg box, 500 g of cheese and two jars of honey, for 62.50.
 func (c hub) request(name string) customer.Receipt {
-	r := view.Request{Receipt: rand.Text(), Customer: view.Customer{Name: name, Contact: "c@example.org"}}
+	r := view.CustomerRequest{Receipt: rand.Text(), Customer: view.Customer{Name: name, Contact: "c@example.org"}}
 	var sealed []customer.Envelope
 	c.view(func(pr *api.Presenter) {
 		for _, p := range sales.PublicProducts(pr.State, pr.Now) {

@@ -202,7 +202,7 @@ func (c *foodWeeks) fillBaskets(week int64, list []order.Order) {
 func (c *foodWeeks) takeRequests() {
 	for i := range 20 {
 		err := nodetest.Ask(c.ana, func(v *view.View) error {
-			r := view.Request{Customer: view.Customer{Name: fmt.Sprint("Customer ", i), Contact: "c@example.org"}}
+			r := view.CustomerRequest{Customer: view.Customer{Name: fmt.Sprint("Customer ", i), Contact: "c@example.org"}}
 			for _, g := range weeklyGoods {
 				p, _ := sales.FindProduct(sales.PublicProducts(v.State, v.Now), g.code, func(p sales.Product) bool { return sales.Sells(v, p) })
 				r.Items = append(r.Items, view.SaleItem{Product: p.Key, Quantity: g.quantity})

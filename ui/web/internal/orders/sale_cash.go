@@ -36,7 +36,7 @@ func showCash(pr *api.Presenter, _ *kit.Request) (kit.Page, error) {
 	d := cashPage{Names: customerNames(pr)}
 	for _, x := range slices.Backward(unpaid.Sales) {
 		sold, _ := pr.State.Sales.Sales.Get(x.ID)
-		due := debts.StillDue(pr.State, sold)
+		due := debts.DueForSale(pr.State, sold)
 		if due <= 0 {
 			continue
 		}

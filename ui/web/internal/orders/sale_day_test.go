@@ -127,7 +127,7 @@ func (c *bakeryWeeks) order(name string, small, large int64) []customer.Receipt 
 		Take: func(_ *http.Request, r storefront.Request) error {
 			var sealed []customer.Envelope
 			c.view(func(pr *api.Presenter) {
-				sealed, _ = customer.Seal(pr.View, view.Request{Items: r.Items, Receipt: r.Receipt,
+				sealed, _ = customer.Seal(pr.View, view.CustomerRequest{Items: r.Items, Receipt: r.Receipt,
 					Customer: view.Customer{Name: r.Name, Contact: r.Contact}})
 			})
 			key = r.Receipt
@@ -359,7 +359,7 @@ func TestOnlySellersChangeACustomer(t *testing.T) {
 	c := newBakery(t)
 	id := c.order("Zoë", 1, 0)[0].ID
 	c.catchUp(c.bo)
-	c.check(c.chi.Customers.Change(id, func(r *view.Request) {
+	c.check(c.chi.Customers.Change(id, func(r *view.CustomerRequest) {
 		r.Received, r.Pooled, r.Customer.Name = c.chi.Now(), true, "Someone else"
 	}))
 	c.catchUp(c.chi)

@@ -36,7 +36,7 @@ func newRequestList(all []ordersapi.CustomerRequest, unreadable *api.Localized) 
 // FirstRequests returns the oldest requests that the user can answer, for Home. It prices only those.
 func FirstRequests(pr *api.Presenter) (first []ordersapi.CustomerRequest) {
 	for _, r := range pr.Requests {
-		if len(first) == maxRequestCards || !sales.Awaits(pr.View, r) {
+		if len(first) == maxRequestCards || !sales.IsUnanswered(pr.View, r) {
 			continue
 		}
 		if priced, err := ordersapi.RequestRoute.Answer(pr, api.IDRequest{ID: r.ID.String()}); err == nil {

@@ -64,7 +64,7 @@ func TestScannedCodeOpensAFormAndSignsNothing(t *testing.T) {
 	request := ana.Does(payments.Request{Who: "Bo", Amount: "3", Unit: "euro"})
 	nodetest.AwaitSame(ana, others[0])
 	bo, v := webtest.OpenAsMember(t, others[0]), ana.See()
-	for code, want := range map[orders.Code]string{
+	for code, want := range map[orders.QRCode]string{
 		{Item: "oil"}: `name="take:oil"`,
 		{Payee: v.Me.ID, Unit: "euro", Amount: 1250}: `value="12.50"`,
 		{Payee: v.Me.ID, Unit: "euro", For: request}: "requested",

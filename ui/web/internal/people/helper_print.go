@@ -108,7 +108,7 @@ func showHelperNotices(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 			n.To = who
 			d.Notices = append(d.Notices, n)
 		}
-		for _, open := range people.OpenAbout(pr.View, who.ID) {
+		for _, open := range people.OpenProposalsAbout(pr.View, who.ID) {
 			p, err := decideapi.ProposalRoute.Answer(pr, api.IDRequest{ID: open.ID.String()})
 			if err != nil {
 				return out, err

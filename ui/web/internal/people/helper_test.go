@@ -148,7 +148,7 @@ func TestSoleOfficerIsLedToAppointASecond(t *testing.T) {
 func TestHelperIsNotToldToRequestWhatADealPays(t *testing.T) {
 	t.Parallel()
 	ana, bo, lind := helpedCoop(t)
-	listing := bo.Does(market.AddListing{Listing: market.Listing{Kind: new("offer"), Title: new("Help"), Price: new("1 hour")}})
+	listing := bo.Does(market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Help"), Price: new("1 hour")}})
 	nodetest.AwaitSame(ana, bo)
 	_, err := bo.Do(t.Context(), command.OnBehalfOf(lind, market.RequestDeal{Listing: listing.String()}))
 	if hint := api.ErrorIn(err, words.Speaker{Language: words.English}).Hint; !strings.Contains(hint, "n a deal, ask another of their helpers") {

@@ -46,7 +46,7 @@ func onlyAddedVotes(pr *api.Presenter, report computerapi.Trouble) bool {
 	if err != nil || t.More > len(t.Others) {
 		return false
 	}
-	for _, vote := range computer.SignedRecord(pr.View, append([]record.ID{t.ID}, t.Others...)) {
+	for _, vote := range computer.SignedRecords(pr.View, append([]record.ID{t.ID}, t.Others...)) {
 		if added, _ := decide.AddedVotes(pr.View, proposal.VotedOn(vote.Record)); added[t.Person].ID != vote.ID {
 			return false
 		}

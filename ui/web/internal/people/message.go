@@ -57,7 +57,7 @@ type conversationPage struct {
 
 func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	with, nobody := pr.FindPerson(r.PathValue("id"))
-	about, err := messages.FindMessageSubject(pr.State, r.FormValue("about"))
+	about, err := messages.FindAbout(pr.State, r.FormValue("about"))
 	if err := cmp.Or(nobody, err); err != nil {
 		return out, err
 	}
@@ -71,8 +71,8 @@ func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 		return out, err
 	}
 	slices.Reverse(d.Messages)
-	d.Later = len(messages.MessageRoles(pr.View, with.ID, pr.State.TradeParties(about))) > 0
-	readers, refusal := messages.MessageReaders(pr.View, with.ID, pr.State.TradeParties(about))
+	d.Later = len(messages.Roles(pr.View, with.ID, pr.State.TradeParties(about))) > 0
+	readers, refusal := messages.Readers(pr.View, with.ID, pr.State.TradeParties(about))
 	d.Readers = peopleapi.People(pr, readers)
 	if refusal != nil {
 		d.Refusal = pr.Error(refusal)

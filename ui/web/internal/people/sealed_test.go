@@ -26,7 +26,7 @@ func sealedPages(t *testing.T, ctx context.Context) {
 		return h.Does(cmd).String()
 	}
 	nodetest.Decide([]string{"bylaw:privacy=balances"}, ana, bo)
-	repair := do(bo, market.AddListing{Listing: webtest.ListingCalled("Bike repair")})
+	repair := do(bo, market.AddListing{ListingFields: webtest.ListingCalled("Bike repair")})
 	do(ana, messages.SendMessage{To: "Bo", Text: "Could you look at my brakes on Friday?", About: repair})
 	do(bo, messages.SendMessage{To: "Ana", Text: "Yes, come at six.\n14 Alder Row, second bell."})
 	do(bo, people.SavePrivateDetails{LegalName: new("Bo Lindqvist"), Address: new("14 Alder Row"), Phone: new("555 0134")})
@@ -60,7 +60,7 @@ func TestMessagesAreAnnouncedOncePerSender(t *testing.T) {
 			t.Errorf("%s, Home has %d rows, want %d", when, got, want)
 		}
 		reminders := nodetest.Ask(others[1], func(v *view.View) (n int) { // as the always-on node finds them
-			theirs := service.OfDevice(v, ana.DataDir.Device().Public(), service.Ignored(ana.See()))
+			theirs := service.ViewOfDevice(v, ana.DataDir.Device().Public(), service.Ignored(ana.See()))
 			for _, item := range service.Reminders(theirs, func(r reason.Reason) string { return r.Error() }) {
 				if item.Text == reason.New("task/message").Error() {
 					n++

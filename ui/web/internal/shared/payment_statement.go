@@ -61,7 +61,7 @@ func (d *StatementPage) ApplyDefaults(pr *api.Presenter, q *booksapi.StatementRe
 
 // WholeStatement joins all pages of a statement.
 func WholeStatement(pr *api.Presenter, q booksapi.StatementRequest) (booksapi.StatementResponse, error) {
-	q.Limit, q.ByDay = api.PageMost, true
+	q.Limit, q.ByDay = api.MaxPageSize, true
 	all, err := booksapi.StatementRoute.Answer(pr, q)
 	for next := all.Next; err == nil && next != 0; {
 		q.After = next

@@ -94,5 +94,5 @@ func (u PriceListUpload) FirstRows() []listing.Row {
 // Skipped returns the notes about rows and codes that were left out.
 func (u PriceListUpload) Skipped() []*reason.Reason {
 	all := slices.Concat(u.List.Sums, u.List.Notes)
-	return all[:min(len(all), api.PageMost)]
+	return all[:min(len(all), api.MaxPageSize)]
 }

@@ -28,10 +28,10 @@ func NewTradeTalk(pr *api.Presenter, r *kit.Request, other record.ID) (t TradeTa
 		return t
 	}
 	t.Private = people.Bylaws.Discreet() || r.Typed("message") != ""
-	readers, err := messages.MessageReaders(pr.View, other, []record.ID{pr.Me.ID, other})
+	readers, err := messages.Readers(pr.View, other, []record.ID{pr.Me.ID, other})
 	if err == nil && other != pr.Own().Me.ID {
 		t.With, t.Readers = &peopleapi.People(pr, []record.ID{other})[0], peopleapi.People(pr, readers)
-		t.Later = len(messages.MessageRoles(pr.View, other, []record.ID{pr.Me.ID, other})) > 0
+		t.Later = len(messages.Roles(pr.View, other, []record.ID{pr.Me.ID, other})) > 0
 	}
 	return t
 }

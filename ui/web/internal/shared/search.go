@@ -14,7 +14,7 @@ func SearchOrCorrect(
 	if found, err := search(words); found || err != nil || words == "" {
 		return "", err
 	}
-	corrected := marketapi.Nearest(pr, words, everywhere)
+	corrected := marketapi.SuggestSpelling(pr, words, everywhere)
 	if corrected == "" {
 		return "", nil
 	}

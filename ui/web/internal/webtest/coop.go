@@ -59,9 +59,9 @@ func AwaitGone(h *nodetest.House, who record.ID) {
 }
 
 // ListingCalled returns an offer with a title.
-func ListingCalled(title string) market.Listing {
+func ListingCalled(title string) market.ListingFields {
 	kind := "offer"
-	return market.Listing{Kind: &kind, Title: &title}
+	return market.ListingFields{Kind: &kind, Title: &title}
 }
 
 // Everyday is a co-op with some listings, a proposal and a payment, seen in Ana's browser.
@@ -92,7 +92,7 @@ func NewEveryday(t *testing.T, ctx context.Context) Everyday {
 		Effects: []string{"budget:Bo,480 euro,a used cargo bike,3,30"}})
 	others[1].Does(payments.Pay{Who: "Ana", Amount: "1.5", Unit: "hour", Note: "Bike repair"})
 	nodetest.AwaitSame(append(others, ana)...)
-	jam := ana.Does(market.AddListing{Listing: ListingCalled("Jam")}).String()
+	jam := ana.Does(market.AddListing{ListingFields: ListingCalled("Jam")}).String()
 	ana.Does(market.CloseListing{ID: jam})
 	nodetest.AwaitSame(append(others, ana)...)
 	Run(t, ctx, Navigate(a.BaseURL+a.Server.Ticket()))

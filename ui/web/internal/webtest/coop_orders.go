@@ -76,7 +76,7 @@ func NewPublicShop(t *testing.T) PublicShop {
 	offer := func(title string) string {
 		l := ListingCalled(title)
 		l.Price = new("4 euro")
-		return ana.Does(market.AddListing{Listing: l}).String()
+		return ana.Does(market.AddListing{ListingFields: l}).String()
 	}
 	bread, repair := offer("Bread"), offer("Repair")
 	s.Jam = "/offers/" + offer("Jam")
@@ -97,7 +97,7 @@ func (s PublicShop) Sell(items ...view.SaleItem) (page, reference string) {
 func (s PublicShop) Request(t *testing.T, name string) string {
 	var id record.ID
 	copy(id[:], name)
-	if err := s.Ana.Customers.Change(id, func(r *view.Request) {
+	if err := s.Ana.Customers.Change(id, func(r *view.CustomerRequest) {
 		r.Received, r.Items = time.Now(), []view.SaleItem{RepairInMay()}
 		r.Customer = view.Customer{Name: name, Contact: "555-0100", Note: "<b>Ring twice"}
 	}); err != nil {
