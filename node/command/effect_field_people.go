@@ -51,25 +51,3 @@ func PersonChoices(v *view.View, keep func(member.Member) bool) (choices []Choic
 	}
 	return choices
 }
-
-// Removal is the value of [RemovalField] that removes a role.
-const Removal = "-"
-
-// RemovalField says whether the role in the preceding field is assigned or removed.
-func RemovalField() Field {
-	return Field{
-		FormField: FormField{Name: "taken", Input: InputOne, Optional: true, Label: reason.New("form/action")},
-		Choices: func(*view.View) []Choice {
-			return []Choice{
-				{Value: "", Label: reason.New("form/assign"), Selected: true},
-				{Value: Removal, Label: reason.New("form/remove")},
-			}
-		},
-		Read: func(_ *Author, v Values, e *proposal.Effect) error {
-			if e.On = v.Get("taken") == ""; !e.On && v.Get("taken") != Removal {
-				return reason.New("effect/choice-gone", "taken")
-			}
-			return nil
-		},
-	}
-}

@@ -75,7 +75,7 @@ var firstEffects = []command.EffectSpec{
 	{
 		Kind: proposal.EffectOffice, Group: command.PeopleGroup, Title: reason.New("propose/office"),
 		Fields: []command.Field{
-			command.PersonField(command.MemberStatuses), decide.OfficeField(), command.RemovalField(),
+			command.PersonField(command.MemberStatuses), decide.OfficeField(), decide.RemovalField(),
 		},
 	},
 	{

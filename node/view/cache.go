@@ -1,8 +1,6 @@
 package view
 
-import (
-	"coop/crdt/coop"
-)
+import "coop/crdt/coop"
 
 // Cache holds the results that successive views share. Its zero value is empty.
 type Cache struct {

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
+	"coop/crdt/rules/year"
 	"coop/internal/parse"
 	"coop/node/zone"
 )
@@ -55,3 +56,6 @@ type UpcomingDate struct {
 func NewUpcomingDate(what string, at int64, about Item) UpcomingDate {
 	return UpcomingDate{what, time.UnixMilli(at), about}
 }
+
+// MonthAround returns the first and the last day of a day's month.
+func MonthAround(day bank.Day) (first, last bank.Day) { return DaysOf(year.MonthOf(day)) }

@@ -2,6 +2,8 @@ package view
 
 import (
 	"iter"
+
+	"coop/crdt/rules/order"
 )
 
 // maxRowsSearched bounds the work of [MayHave], which runs for every page.
@@ -34,6 +36,25 @@ func FirstOf[T any](items iter.Seq[T], n int) iter.Seq[T] {
 		for x := range items {
 			left--
 			if left < 0 || !yield(x) {
+				return
+			}
+		}
+	}
+}
+
+// maxRecentOrders is how many of the latest orders are searched for pickups, besides those in progress.
+const maxRecentOrders = 200
+
+// RecentOrders iterates over the orders in progress and the latest of the others.
+func RecentOrders(v *View) iter.Seq[order.Order] {
+	return func(yield func(order.Order) bool) {
+		for o := range v.State.Orders.Active() {
+			if !yield(o) {
+				return
+			}
+		}
+		for o := range FirstOf(v.State.Orders.Latest(), maxRecentOrders) {
+			if o.Status.Final() && !yield(o) {
 				return
 			}
 		}

@@ -13,37 +13,23 @@ import (
 	"coop/node/view"
 )
 
-type (
-	// Comment is a comment on a listing, a proposal, a draft or a meeting.
-	Comment struct {
-		ID        record.ID  `json:"id"`
-		Author    Who        `json:"author"`
-		Mine      bool       `json:"mine"`
-		Time      *time.Time `json:"time,omitempty"`      // by the author's clock
-		Edited    *time.Time `json:"edited,omitempty"`    // the time of the last edit, by the author's clock
-		EditedBy  *record.ID `json:"edited_by,omitempty"` // the record of the last edit
-		Withdrawn bool       `json:"withdrawn,omitempty"` // whether its author withdrew it; the text is empty then
-		Erasing   bool       `json:"erasing,omitempty"`   // whether an erasure of it waits to be committed
-		Hidden    *Hidden    `json:"hidden,omitempty"`    // set if it is hidden; lists then leave out its text
-		Text      string     `json:"text"`
+// Comment is a comment on a listing, a proposal, a draft or a meeting.
+type Comment struct {
+	ID        record.ID  `json:"id"`
+	Author    Who        `json:"author"`
+	Mine      bool       `json:"mine"`
+	Time      *time.Time `json:"time,omitempty"`      // by the author's clock
+	Edited    *time.Time `json:"edited,omitempty"`    // the time of the last edit, by the author's clock
+	EditedBy  *record.ID `json:"edited_by,omitempty"` // the record of the last edit
+	Withdrawn bool       `json:"withdrawn,omitempty"` // whether its author withdrew it; the text is empty then
+	Erasing   bool       `json:"erasing,omitempty"`   // whether an erasure of it waits to be committed
+	Hidden    *Hidden    `json:"hidden,omitempty"`    // set if it is hidden; lists then leave out its text
+	Text      string     `json:"text"`
 
-		Links *CommentLinks `json:"links,omitempty"` // set if it is a reply, or has mentions or reactions
+	Links *CommentLinks `json:"links,omitempty"` // set if it is a reply, or has mentions or reactions
 
-		Delivery Delivery `json:"delivery,omitzero"`
-	}
-
-	// CommentsRequest requests the comments on one subject, earliest first.
-	CommentsRequest struct {
-		ID string `json:"id"`
-		Page
-	}
-
-	// CommentsResponse is a page of comments.
-	CommentsResponse struct {
-		Comments []Comment `json:"comments"`
-		Next     string    `json:"next,omitempty"`
-	}
-)
+	Delivery Delivery `json:"delivery,omitzero"`
+}
 
 type (
 	// CommentLinks holds what connects a comment to other comments and to people.
@@ -99,44 +85,14 @@ func (pr *Presenter) CausalOrder(a, b history.Ref) int {
 // CommentInThread converts a comment for a list, without its text if it is hidden.
 func (pr *Presenter) CommentInThread(ref history.Ref) Comment {
 	c, _ := pr.State.Comments.Get(pr.Coop.History().ID(ref))
-	shown := pr.comment(c)
+	shown := pr.Comment(c)
 	if pr.IsHidden(c.ID, c.Owner) {
 		shown.Text = ""
 	}
 	return shown
 }
 
-// ListComments returns a page of comments, without the limit per author.
-func ListComments(pr *Presenter, q CommentsRequest) (out CommentsResponse, err error) {
-	about, err := decide.FindSubject(pr.State, q.ID)
-	if err != nil {
-		return out, err
-	}
-	page, err := NewPager(q.Page, pr.CausalOrder, func(typed string) (history.Ref, error) {
-		c, err := view.FindComment(pr.State, typed)
-		ref, _ := pr.Coop.History().Find(c.ID)
-		return ref, err
-	})
-	if err != nil {
-		return out, err
-	}
-	for ref := range market.RefsOfComments(pr.View, about) {
-		page.Offer(ref)
-	}
-	out.Comments, out.Next = ConvertPage(page, pr.CommentInThread, func(row Comment) record.ID { return row.ID })
-	return out, nil
-}
-
-// GetComment returns one comment, with its text even if it is hidden.
-func GetComment(pr *Presenter, q IDRequest) (Comment, error) {
-	c, err := view.FindComment(pr.State, q.ID)
-	if err != nil {
-		return Comment{}, err
-	}
-	return pr.comment(c), nil
-}
-
-func (pr *Presenter) comment(c listing.Comment) Comment {
+func (pr *Presenter) Comment(c listing.Comment) Comment {
 	out := Comment{
 		ID: c.ID, Author: pr.Who(c.Owner), Mine: pr.IsMine(c.Owner), Time: OptionalTime(pr.RecordTime(c.ID)),
 		Withdrawn: c.Withdrawn, Hidden: pr.HidingOf(c.ID), Text: c.Text, Erasing: pr.State.Erasures.Has(c.ID),

@@ -75,3 +75,6 @@ func (pr *Presenter) SearchWarning(search string) *Localized {
 	}
 	return pr.Localize(pr.Incomplete())
 }
+
+// Heading words the name of a row or a column.
+func Heading(s words.Speaker, name *reason.Reason) string { return words.Capitalize(s.Text(*name)) }

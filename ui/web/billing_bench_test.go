@@ -14,6 +14,7 @@ import (
 	"coop/node/service/people"
 	"coop/node/service/tax"
 	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/web/internal/webtest"
 )
 
@@ -38,7 +39,7 @@ func BenchmarkTargetInvoiceDrafts(b *testing.B) {
 		if m > 0 {
 			h.Does(billing.IssueInvoices{Through: through})
 		}
-		first, last := billing.MonthAround(bank.DayOf(v.Now.AddDate(0, m-months, 1-v.Now.Day())))
+		first, last := view.MonthAround(bank.DayOf(v.Now.AddDate(0, m-months, 1-v.Now.Day())))
 		var lines []hours.Line
 		for day := first; day <= last; day++ {
 			for id := range v.State.People.Members.All() {

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/internal/alphabet"
 	"coop/node/view"
 )
@@ -136,4 +137,25 @@ func TopUpUnits(v *view.View) (units []string) {
 		}
 	}
 	return units
+}
+
+// IsUnusedLink reports whether id is that of a guest who had no payments before becoming a member's first device.
+func IsUnusedLink(v *view.View, id record.ID) bool {
+	return v.State.People.Linked(id) && !slices.ContainsFunc(v.State.People.Units, func(u member.Unit) bool {
+		return v.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Entries > 0
+	})
+}
+
+// CompareAccounts orders people first, then awaited people, then the treasury.
+func CompareAccounts(v *view.View, a, b record.ID) int {
+	place := func(id record.ID) int {
+		switch {
+		case id == v.State.People.Coop:
+			return 2
+		case v.State.People.Awaited.Has(id):
+			return 1
+		}
+		return 0
+	}
+	return cmp.Or(cmp.Compare(place(a), place(b)), a.Compare(b))
 }

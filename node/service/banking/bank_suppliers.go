@@ -82,7 +82,7 @@ func SuppliersToPay(v *view.View) (all []debts.SupplierDebt) {
 
 func awaitingInvoice(v *view.View, debt debts.SupplierDebt) (sum int64) {
 	orders, since := &v.State.Orders, v.Now.Add(-invoiceWait).UnixMilli()
-	for o := range debts.RecentOrders(v) {
+	for o := range view.RecentOrders(v) {
 		if o.Supplier != debt.Supplier || o.Status != order.Settled || !orders.KeepsSettled(o) {
 			continue
 		}

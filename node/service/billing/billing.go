@@ -79,7 +79,7 @@ func billClientsTasks(v *view.View) (list view.TaskList) {
 	if !billsClients(v) {
 		return list
 	}
-	month, _ := MonthAround(v.Today())
+	month, _ := view.MonthAround(v.Today())
 	for _, c := range v.State.Clients.Clients.All() {
 		if needsBilling(v, c, month-1) {
 			what := reason.New("task/bill-clients", (month - 1).String())
@@ -95,7 +95,7 @@ func billClientsTasks(v *view.View) (list view.TaskList) {
 func needsBilling(v *view.View, c client.Client, through bank.Day) bool {
 	items := slices.Collect(v.State.Hours.Unbilled.Between(c.ID, 1, through))
 	if len(items) > 0 && !slices.ContainsFunc(items, func(item hours.Item) bool { return item.Minutes < 0 }) {
-		if _, last := MonthAround(items[0].Day); last < through && len(draftInvoice(v, c, last).Lines) > 0 {
+		if _, last := view.MonthAround(items[0].Day); last < through && len(draftInvoice(v, c, last).Lines) > 0 {
 			return true
 		}
 	}

@@ -144,7 +144,7 @@ func typedLines(b invoice.Bill, items []hours.Item) []invoice.Line {
 		if l.Time {
 			return slices.ContainsFunc(items, func(o hours.Item) bool { return l.First <= o.Day && o.Day <= l.Last })
 		}
-		_, last := MonthAround(l.First)
+		_, last := view.MonthAround(l.First)
 		return slices.Contains(b.Months, l.First) && l.Last == last
 	})
 }

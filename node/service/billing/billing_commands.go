@@ -272,7 +272,7 @@ func (cmd IssueInvoice) readDays(x InvoiceDraft, body *invoice.IssueBody) error 
 	byQuantity := len(x.Counted) > 0 && !cmd.Extra
 	unrelated := byQuantity && len(body.Bill.Lines) > 0 && !x.Counts(body.Bill) // such as a deposit
 	first, last, worked := x.WorkedMonths()
-	switch month, _ := MonthAround(x.Through); {
+	switch month, _ := view.MonthAround(x.Through); {
 	case byQuantity && worked:
 		days = append(days, first, last)
 	case len(days) == 0 && (unrelated || (cmd.Extra && cmd.Through == "")):

@@ -39,7 +39,7 @@ func doubtRetainer(v *view.View, x InvoiceDraft) *reason.Reason {
 		return slices.Collect(view.FirstOf(all.From(x.Client.ID), maxSinceCancelled))
 	})
 	for _, l := range x.Lines {
-		month, last := MonthAround(l.First)
+		month, last := view.MonthAround(l.First)
 		conflicts := isHourly
 		if isHourly(l) && all.HasBilled(x.Client.ID, month) {
 			conflicts = isRemovedFee

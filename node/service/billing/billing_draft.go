@@ -12,7 +12,6 @@ import (
 	"coop/crdt/rules/hours"
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/ledger"
-	"coop/crdt/rules/year"
 	"coop/crdt/text"
 	"coop/node/service/debts"
 	"coop/node/service/work"
@@ -50,13 +49,10 @@ func (x InvoiceDraft) Digest() record.ID {
 	return ledger.PartyOf(x.Client.ID, x.After, x.Lines, x.Hours, x.Months, x.Terms.Inclusive)
 }
 
-// MonthAround returns the first and the last day of a day's month.
-func MonthAround(day bank.Day) (first, last bank.Day) { return view.DaysOf(year.MonthOf(day)) }
-
 // UsualBillingDay returns the last day of the month that is billed by default: the previous one, and from the 25th on
 // the current one.
 func UsualBillingDay(v *view.View) bank.Day {
-	first, last := MonthAround(v.Today())
+	first, last := view.MonthAround(v.Today())
 	if v.Today() < first+24 {
 		return first - 1
 	}
@@ -119,7 +115,7 @@ func draftInvoice(v *view.View, c client.Client, through bank.Day, later ...reco
 // Late hours of an earlier month whose quantities are billed say nothing about the new ones, and are left out.
 // Without other hours, those that name a price by quantity are a further job of that month.
 func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
-	month, _ := MonthAround(x.Through)
+	month, _ := view.MonthAround(x.Through)
 	worked := slices.DeleteFunc(slices.Clone(x.Hours), func(item hours.Item) bool {
 		return item.Minutes <= 0 || (item.Day <= x.countedThrough && item.Day < month)
 	})
@@ -131,8 +127,8 @@ func (x InvoiceDraft) WorkedMonths() (first, last bank.Day, ok bool) {
 	if len(worked) == 0 {
 		return 0, 0, false
 	}
-	first, _ = MonthAround(worked[0].Day)
-	_, last = MonthAround(worked[len(worked)-1].Day)
+	first, _ = view.MonthAround(worked[0].Day)
+	_, last = view.MonthAround(worked[len(worked)-1].Day)
 	return first, min(last, x.Through), true
 }
 
@@ -174,7 +170,7 @@ func draftFees(v *view.View, x *InvoiceDraft) {
 		}
 	}
 	for next <= x.Through && len(x.Months) < invoice.MaxMonths {
-		first, last := MonthAround(next)
+		first, last := view.MonthAround(next)
 		had := slices.ContainsFunc(x.Cancelled, func(b invoice.Bill) bool { return slices.Contains(b.Months, first) })
 		next = last + 1
 		if v.State.Invoices.HasBilled(x.Client.ID, first) || (x.Client.Archived && !had) {
@@ -208,7 +204,7 @@ func isDue(v *view.View, x InvoiceDraft) bool {
 	if x.hasWork() || len(x.Counted) == 0 {
 		return x.hasWork()
 	}
-	month, _ := MonthAround(x.Through)
+	month, _ := view.MonthAround(x.Through)
 	last, _ := billedThrough(v, x)
 	return last < month
 }

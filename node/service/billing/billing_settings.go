@@ -121,7 +121,7 @@ func (cmd SetClientPrice) Records(a *command.Author) ([]command.Unsigned, error)
 	t.Prices = slices.Clone(t.Prices)
 	if cmd.Remove {
 		day, err := readDayOrMonth(cmd.From, 0)
-		first, last := MonthAround(day)
+		first, last := view.MonthAround(day)
 		chosen := func(o invoice.Price) bool {
 			return same(o) && (cmd.From == "" || (first <= o.From && o.From <= last))
 		}
@@ -169,7 +169,7 @@ func (cmd SetClientPrice) read(a *command.Author, p *invoice.Price, unit string)
 	if from, err = readDayOrMonth(cmd.From, from); err != nil {
 		return err
 	}
-	from, _ = MonthAround(from)
+	from, _ = view.MonthAround(from)
 	if p.Text, p.From = text.Line(cmd.Text), max(from, 1); p.Text == "" {
 		return reason.New("billing/no-text")
 	}
@@ -182,7 +182,7 @@ func (cmd SetClientPrice) read(a *command.Author, p *invoice.Price, unit string)
 // readDayOrMonth is like [command.ReadDayOr], and reads a month as its last day.
 func readDayOrMonth(typed string, otherwise bank.Day) (bank.Day, error) {
 	if month, ok := parse.Month(typed); ok {
-		_, last := MonthAround(bank.DayOf(month))
+		_, last := view.MonthAround(bank.DayOf(month))
 		return last, nil
 	}
 	return command.ReadDayOr(typed, otherwise)

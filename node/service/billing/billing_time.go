@@ -134,7 +134,7 @@ func draftReduction(v *view.View, x *InvoiceDraft, item hours.Item, l invoice.Li
 
 // addTime adds the time of one day to the line for its month and rates.
 func (x *InvoiceDraft) addTime(l invoice.Line) {
-	month, _ := MonthAround(l.First)
+	month, _ := view.MonthAround(l.First)
 	for i, o := range slices.Backward(x.Lines) {
 		alike := o.Text == l.Text && o.Price == l.Price && o.Fine == l.Fine && o.Rate == l.Rate
 		if o.First >= month && alike && (o.Quantity < 0) == (l.Quantity < 0) {

@@ -284,3 +284,17 @@ func readDividends(r *view.Notifier, n view.Notification, decision record.ID) {
 		}
 	}
 }
+
+// PeriodAwaitingWitness returns the period that a record ends, and whether it stays open for lack of a witness.
+func PeriodAwaitingWitness(v *view.View, act record.ID) (period.PeriodNumber, bool) {
+	ref, held := v.Coop.History().Find(act)
+	if !held || v.Coop.History().At(ref).Kind != period.KindEnd {
+		return 0, false
+	}
+	var end period.EndBody
+	if record.UnmarshalFields(v.Load(ref).Body, &end, member.Rules) != nil {
+		return 0, false
+	}
+	open, ok := v.State.Books.Open(v.State.People)
+	return end.Period, ok && open.Number == end.Period && v.State.BooksEnv().NeedsWitness(open)
+}

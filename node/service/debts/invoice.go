@@ -1,15 +1,12 @@
 package debts
 
 import (
-	"iter"
-
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/allowance"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/invoice"
-	"coop/crdt/rules/order"
 	"coop/node/view"
 )
 
@@ -99,23 +96,4 @@ func HeldWithdrawal(s *coop.State, v invoice.Invoice) *reason.Reason {
 		return reason.New("invoice/withdrawal-declined", c.Reviewer)
 	}
 	return reason.New("invoice/withdrawal-waits")
-}
-
-// maxRecentOrders is how many of the latest orders are searched for pickups, besides those in progress.
-const maxRecentOrders = 200
-
-// RecentOrders iterates over the orders in progress and the latest of the others.
-func RecentOrders(v *view.View) iter.Seq[order.Order] {
-	return func(yield func(order.Order) bool) {
-		for o := range v.State.Orders.Active() {
-			if !yield(o) {
-				return
-			}
-		}
-		for o := range view.FirstOf(v.State.Orders.Latest(), maxRecentOrders) {
-			if o.Status.Final() && !yield(o) {
-				return
-			}
-		}
-	}
 }

@@ -175,9 +175,9 @@ func offeredOffices(v *view.View) []string {
 // scanOffice takes OFFICE, or -OFFICE for a removal.
 func scanOffice(a *command.Author, name, text string, values command.Values) (string, error) {
 	rest, err := command.ScanLastItem(a, name, text, values)
-	if office, removed := strings.CutPrefix(values.Get(name), command.Removal); removed {
+	if office, removed := strings.CutPrefix(values.Get(name), Removal); removed {
 		values.Set(name, office)
-		values.Set("taken", command.Removal)
+		values.Set("taken", Removal)
 	}
 	return rest, err
 }
@@ -202,7 +202,7 @@ func OfficeField() command.Field {
 			}
 			return append(choices, seatRoleChoices(v)...)
 		},
-		Syntax: []string{",OFFICE", "," + command.Removal + "OFFICE"},
+		Syntax: []string{",OFFICE", "," + Removal + "OFFICE"},
 		Scan:   scanOffice,
 		Read: func(a *command.Author, v command.Values, e *proposal.Effect) error {
 			e.Name = RoleName(v.Get("office"))
@@ -213,6 +213,30 @@ func OfficeField() command.Field {
 			}
 			// The rules allow any name, but a typo must not create a role. An election does.
 			return reason.New("office/unknown", e.Name, builtIn)
+		},
+	}
+}
+
+// Removal is the value of [RemovalField] that removes a role.
+const Removal = "-"
+
+// RemovalField says whether the role in the preceding field is assigned or removed.
+func RemovalField() command.Field {
+	return command.Field{
+		FormField: command.FormField{
+			Name: "taken", Input: command.InputOne, Optional: true, Label: reason.New("form/action"),
+		},
+		Choices: func(*view.View) []command.Choice {
+			return []command.Choice{
+				{Value: "", Label: reason.New("form/assign"), Selected: true},
+				{Value: Removal, Label: reason.New("form/remove")},
+			}
+		},
+		Read: func(_ *command.Author, v command.Values, e *proposal.Effect) error {
+			if e.On = v.Get("taken") == ""; !e.On && v.Get("taken") != Removal {
+				return reason.New("effect/choice-gone", "taken")
+			}
+			return nil
 		},
 	}
 }

@@ -273,3 +273,13 @@ func notifyOfMeeting(r *view.Notifier, n view.Notification, kind string, ref his
 		}
 	}
 }
+
+// ComingMeetings returns the meetings that have not begun.
+func ComingMeetings(v *view.View) (all []meeting.Meeting) {
+	for m := range v.State.Meetings.AllOpen() {
+		if m.Start > v.Now.UnixMilli() && len(all) < MaxMeetingTasks {
+			all = append(all, m)
+		}
+	}
+	return all
+}

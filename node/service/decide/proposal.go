@@ -1,6 +1,7 @@
 package decide
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
+	"coop/crdt/text"
 	"coop/node/reminder"
 	"coop/node/view"
 )
@@ -167,4 +169,19 @@ func notifyOutcome(r *view.Notifier, n view.Notification, id record.ID) {
 		return
 	}
 	r.Notify(n, why, id, reason.New(code, id))
+}
+
+// DuplicateProposal returns an open proposal with the same effects, or nil. Proposals without effects are compared
+// by title instead.
+func DuplicateProposal(v *view.View, title string, effects []proposal.Effect) *proposal.Proposal {
+	encoded := record.Marshal(effects)
+	for _, p := range v.OpenProposals() {
+		switch {
+		case len(p.Effects) != len(effects):
+		case len(effects) == 0 && title != "" && text.Same(p.Title, text.Line(title)),
+			len(effects) > 0 && bytes.Equal(record.Marshal(p.Effects), encoded):
+			return p
+		}
+	}
+	return nil
 }

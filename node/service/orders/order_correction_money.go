@@ -277,7 +277,7 @@ func takeBackRefunds(v *view.View, credit order.CreditBody) ([]command.Unsigned,
 // missedCorrections sums [order.AdjustBody.Missed] for the goods of a credit, since they were last restored.
 func missedCorrections(v *view.View, credit order.CreditBody) (sum int64) {
 	isTheirs := func(c order.Change) bool { return c.Member == credit.Member }
-	for b := range command.RecentBodies[order.AdjustBody](v, order.KindAdjust) {
+	for b := range RecentBodies[order.AdjustBody](v, order.KindAdjust) {
 		if b.Order != credit.Order || b.Code != credit.Code {
 			continue
 		} else if b.Restores != 0 && slices.ContainsFunc(b.Changes, isTheirs) {

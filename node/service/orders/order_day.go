@@ -7,7 +7,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/order"
-	"coop/node/service/debts"
 	"coop/node/view"
 )
 
@@ -20,7 +19,7 @@ func SameDay(v *view.View, o order.Order) []order.Order {
 		return all
 	}
 	place := PickupPlace(&v.State.Acts, o)
-	for other := range debts.RecentOrders(v) {
+	for other := range view.RecentOrders(v) {
 		then, ok := PickupOf(v, other)
 		if ok && other.ID != o.ID && other.Unit == o.Unit && bank.DayOf(then.In(local)) == bank.DayOf(at.In(local)) &&
 			v.State.Orders.KeepsSettled(other) && PickupPlace(&v.State.Acts, other) == place {

@@ -11,7 +11,6 @@ import (
 	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
 	"coop/node/command"
-	"coop/node/service/debts"
 	"coop/node/view"
 )
 
@@ -41,7 +40,7 @@ func refundItem(
 // EmptiesOf returns a member's empties from the latest settled orders, the oldest first.
 func EmptiesOf(v *view.View, who record.ID) (all []Empties) {
 	m, _ := v.State.People.Members.Get(who)
-	for o := range debts.RecentOrders(v) {
+	for o := range view.RecentOrders(v) {
 		owner := basketOwner(v.State, o, m)
 		receipt := v.State.Orders.Receipt(o.ID, owner)
 		if len(receipt) == 0 {

@@ -60,7 +60,7 @@ func catchUp(v *view.View, o order.Order) []command.Unsigned {
 // changeSince replays a supplier's catalogue, and returns what has changed after a time in Unix milliseconds.
 func changeSince(v *view.View, supplier record.ID, millis int64) (c CatalogueChange) {
 	before, touched := map[string]order.Article{}, map[string]bool{}
-	for r := range command.AcceptedActs(v, order.KindCatalogue) {
+	for r := range AcceptedActs(v, order.KindCatalogue) {
 		replayCatalogue(r, supplier, func(key string, a order.Article) {
 			if r.Time > millis {
 				touched[key] = true

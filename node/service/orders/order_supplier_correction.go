@@ -11,7 +11,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
-	"coop/node/command"
 	"coop/node/format/pricelist"
 	"coop/node/view"
 )
@@ -32,7 +31,7 @@ type articleCorrections map[articleIdentity]articleCorrection
 
 func readArticleCorrections(v *view.View, supplier record.ID) articleCorrections {
 	all := articleCorrections{}
-	for r := range command.AcceptedActs(v, order.KindCatalogue) {
+	for r := range AcceptedActs(v, order.KindCatalogue) {
 		replayBody(r, func(b order.CatalogueBody) {
 			for i := 0; b.Supplier == supplier && i < min(len(b.Listed), len(b.Chosen)); i++ {
 				all[identityOf(b.Listed[i])] = articleCorrection{b.Listed[i], b.Chosen[i]}

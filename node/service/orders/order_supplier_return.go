@@ -7,7 +7,6 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
-	"coop/node/command"
 	"coop/node/view"
 )
 
@@ -62,7 +61,7 @@ func (h *articleHistory) replay() {
 	for _, l := range h.listed {
 		h.current[order.CodeKey(l.Article.Code)] = &articleVersions{}
 	}
-	for r := range command.AcceptedActs(h.view, order.KindCatalogue, order.KindAmend, order.KindPrice) {
+	for r := range AcceptedActs(h.view, order.KindCatalogue, order.KindAmend, order.KindPrice) {
 		switch r.Kind {
 		case order.KindCatalogue:
 			replayCatalogue(r, h.order.Supplier, h.changeCatalogue)

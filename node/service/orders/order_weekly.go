@@ -9,7 +9,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
-	"coop/node/service/debts"
 	"coop/node/view"
 )
 
@@ -48,7 +47,7 @@ type OrderDate struct {
 // order's pickup is listed only for buyers and those who take part.
 func OrderDates(v *view.View) (all []OrderDate) {
 	today := view.LocalDay(v.Today().Time())
-	for o := range debts.RecentOrders(v) {
+	for o := range view.RecentOrders(v) {
 		if closes := time.UnixMilli(o.ClosesAt); o.Status == order.Open && closes.After(v.Now) {
 			all = append(all, OrderDate{o, false, closes})
 		}

@@ -7,7 +7,6 @@ import (
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/shelf"
 	"coop/crdt/text"
-	"coop/node/service/debts"
 	"coop/node/view"
 )
 
@@ -46,7 +45,7 @@ type container struct {
 
 // shelvedContainers returns those of the latest orders, the newest first.
 func shelvedContainers(v *view.View) (all []container) {
-	for o := range debts.RecentOrders(v) {
+	for o := range view.RecentOrders(v) {
 		if !v.State.Shop.Sources.Has(o.ID) {
 			continue
 		}

@@ -1,8 +1,6 @@
 package payments
 
 import (
-	"cmp"
-	"slices"
 	"strings"
 
 	"coop/crdt/coop"
@@ -12,7 +10,6 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/crdt/rules/period"
 	"coop/node/reminder"
 	"coop/node/view"
 )
@@ -28,27 +25,6 @@ var PaymentSubject = view.Subject{
 	Kinds:          []view.ItemKind{{Name: "payment", Reminders: reminder.Money}},
 	DescribeRecord: describeMoney,
 	NotifyOfOthers: notifyOfPayment,
-}
-
-// IsUnusedLink reports whether id is that of a guest who had no payments before becoming a member's first device.
-func IsUnusedLink(v *view.View, id record.ID) bool {
-	return v.State.People.Linked(id) && !slices.ContainsFunc(v.State.People.Units, func(u member.Unit) bool {
-		return v.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Entries > 0
-	})
-}
-
-// CompareAccounts orders people first, then awaited people, then the treasury.
-func CompareAccounts(v *view.View, a, b record.ID) int {
-	place := func(id record.ID) int {
-		switch {
-		case id == v.State.People.Coop:
-			return 2
-		case v.State.People.Awaited.Has(id):
-			return 1
-		}
-		return 0
-	}
-	return cmp.Or(cmp.Compare(place(a), place(b)), a.Compare(b))
 }
 
 // PaymentOfRecord returns the payment or request that a record creates or answers.
@@ -100,20 +76,6 @@ func BudgetLineOf(v *view.View, p ledger.Payment) (key ledger.BudgetKey, ok bool
 	err := record.Unmarshal(v.Load(ref).Body, &body)
 	key.Line = body.Line
 	return key, err == nil
-}
-
-// PeriodAwaitingWitness returns the period that a record ends, and whether it stays open for lack of a witness.
-func PeriodAwaitingWitness(v *view.View, act record.ID) (period.PeriodNumber, bool) {
-	ref, held := v.Coop.History().Find(act)
-	if !held || v.Coop.History().At(ref).Kind != period.KindEnd {
-		return 0, false
-	}
-	var end period.EndBody
-	if record.UnmarshalFields(v.Load(ref).Body, &end, member.Rules) != nil {
-		return 0, false
-	}
-	open, ok := v.State.Books.Open(v.State.People)
-	return end.Period, ok && open.Number == end.Period && v.State.BooksEnv().NeedsWitness(open)
 }
 
 func describeMoney(_ *view.View, r *record.Record) *reason.Reason {

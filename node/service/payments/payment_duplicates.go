@@ -1,16 +1,12 @@
 package payments
 
 import (
-	"bytes"
 	"cmp"
 	"math"
 	"time"
 
-	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
-	"coop/crdt/rules/proposal"
-	"coop/crdt/text"
 	"coop/node/view"
 )
 
@@ -50,19 +46,4 @@ func DuplicatePaymentOn(v *view.View, p ledger.Payment, day bank.Day) (found led
 		}
 	}
 	return found, ok
-}
-
-// DuplicateProposal returns an open proposal with the same effects, or nil. Proposals without effects are compared
-// by title instead.
-func DuplicateProposal(v *view.View, title string, effects []proposal.Effect) *proposal.Proposal {
-	encoded := record.Marshal(effects)
-	for _, p := range v.OpenProposals() {
-		switch {
-		case len(p.Effects) != len(effects):
-		case len(effects) == 0 && title != "" && text.Same(p.Title, text.Line(title)),
-			len(effects) > 0 && bytes.Equal(record.Marshal(p.Effects), encoded):
-			return p
-		}
-	}
-	return nil
 }

@@ -7,7 +7,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
-	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/node/service/decide"
@@ -51,16 +50,6 @@ func printStatementTasks(v *view.View) (list view.TaskList) {
 	return list
 }
 
-// ComingMeetings returns the meetings that have not begun.
-func ComingMeetings(v *view.View) (all []meeting.Meeting) {
-	for m := range v.State.Meetings.AllOpen() {
-		if m.Start > v.Now.UnixMilli() && len(all) < decide.MaxMeetingTasks {
-			all = append(all, m)
-		}
-	}
-	return all
-}
-
 // OpenProposalsAbout returns the open proposals with an effect on a person.
 func OpenProposalsAbout(v *view.View, id record.ID) (all []*proposal.Proposal) {
 	for _, p := range v.OpenProposals() {
@@ -76,7 +65,7 @@ func printNoticeTasks(v *view.View) (list view.TaskList) {
 	if len(v.HelpedWithoutDevice()) == 0 {
 		return list
 	}
-	for _, m := range ComingMeetings(v) {
+	for _, m := range decide.ComingMeetings(v) {
 		list.Add(view.Task{
 			What: reason.New("task/print-meeting", m.ID), About: m.ID,
 			Dismiss: view.DismissKey(TaskPrintNotice, m.ID, m.Start, m.Place),

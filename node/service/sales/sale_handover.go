@@ -168,7 +168,7 @@ func (cmd ReopenSale) Records(a *command.Author) (all []command.Unsigned, err er
 // latestTick returns the payment that was entered with the latest hand-over of a sale, or zero. second is true if the
 // customer already had the goods.
 func latestTick(a *command.Author, id record.ID) (cash record.ID, second bool) {
-	for b := range command.RecentBodies[sale.HandOverBody](a.View, sale.KindHandOver) {
+	for b := range orders.RecentBodies[sale.HandOverBody](a.View, sale.KindHandOver) {
 		switch {
 		case b.Sale != id:
 		case cash != record.ID{}:

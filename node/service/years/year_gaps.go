@@ -240,7 +240,7 @@ func unbilledGaps(v *view.View, last bank.Day) (gaps []Gap) {
 			gaps = append(gaps, Gap{Kind: GapUnbilled, What: what, About: x.Client.ID})
 		}
 	}
-	month, _ := billing.MonthAround(last)
+	month, _ := view.MonthAround(last)
 	if last < v.Today() && v.UsesClients() {
 		if n := len(work.WithoutHours(v, work.Visits(v, record.ID{}, month, last))); n > 0 {
 			gaps = append(gaps, Gap{Kind: GapUnbilled, What: reason.New("gap/visits", n)})

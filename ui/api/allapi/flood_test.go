@@ -61,8 +61,8 @@ func TestCommentFloodBuriesNobody(t *testing.T) {
 		l.Comments[1].Text != "spam 3" || l.Comments[n-1].Text != "spam 102" {
 		t.Errorf("%d comments and %d more, from %+v", n, l.MoreComments, l.Comments[:min(n, 2)])
 	}
-	all := pages(t, ana, marketapi.CommentsRoute, api.CommentsRequest{ID: id, Page: api.Page{Limit: 50}},
-		func(a api.CommentsResponse) (texts []string, next string) {
+	all := pages(t, ana, marketapi.CommentsRoute, marketapi.CommentsRequest{ID: id, Page: api.Page{Limit: 50}},
+		func(a marketapi.CommentsResponse) (texts []string, next string) {
 			for _, c := range a.Comments {
 				texts = append(texts, c.Text)
 			}

@@ -9,6 +9,7 @@ import (
 	"coop/node/command"
 	"coop/node/report"
 	"coop/node/service"
+	"coop/node/service/books"
 	"coop/node/service/computer"
 	"coop/node/service/debts"
 	"coop/node/service/decide"
@@ -96,7 +97,7 @@ func addWarnings(pr *api.Presenter, out *api.CommandResult) {
 	for _, what := range decide.LossesOf(pr.View, out.ID) {
 		out.Warnings = append(out.Warnings, pr.Localize(what))
 	}
-	if period, waits := payments.PeriodAwaitingWitness(pr.View, out.ID); waits {
+	if period, waits := books.PeriodAwaitingWitness(pr.View, out.ID); waits {
 		out.NeedsWitness = true
 		out.Warnings = append(out.Warnings, pr.Localize(reason.New("period/needs-witness", uint32(period))))
 	}

@@ -6,6 +6,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
+	"coop/node/service/accounts"
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
@@ -89,13 +90,13 @@ func ListAccounts(pr *api.Presenter, q AccountRequest) (out AccountsResponse, er
 		}
 		return out, err
 	}
-	compare := func(a, b record.ID) int { return payments.CompareAccounts(pr.View, a, b) }
+	compare := func(a, b record.ID) int { return accounts.CompareAccounts(pr.View, a, b) }
 	page, err := api.NewPager(q.Page, compare, api.FindIn(pr, view.FindAccount))
 	if err != nil {
 		return out, err
 	}
 	for id := range pr.State.People.Members.All() {
-		if !payments.IsUnusedLink(pr.View, id) {
+		if !accounts.IsUnusedLink(pr.View, id) {
 			page.Offer(id)
 		}
 	}

@@ -149,11 +149,11 @@ func (f accountsFile) tables() []sheet.Tab {
 // about returns the lines that say what the reports cover.
 func (f accountsFile) about() []string {
 	lines := append([]string{f.State.People.Name}, f.writer.scope.Notes(f.writer.pr.Speaker.Language)...)
-	return append(lines, Heading(f.writer.pr.Speaker, reason.New("tax/by-accounting-day")))
+	return append(lines, api.Heading(f.writer.pr.Speaker, reason.New("tax/by-accounting-day")))
 }
 
 func (f accountsFile) writeWorkbook(to io.Writer) error {
-	about := sheet.Tab{Name: Heading(f.writer.pr.Speaker, reason.New("report/about"))}
+	about := sheet.Tab{Name: api.Heading(f.writer.pr.Speaker, reason.New("report/about"))}
 	for _, line := range f.about() {
 		about.Rows = append(about.Rows, sheet.Texts(line))
 	}

@@ -111,7 +111,7 @@ func getTrading(pr *api.Presenter, q TradingRequest) (out TradingResponse, err e
 
 // Title says which currency and days the report covers.
 func (r TradingResponse) Title(l *words.Language) string {
-	return Heading(words.Speaker{Language: l}, daysTitle(l.Units(r.Unit), r.FirstDay, r.LastDay))
+	return api.Heading(words.Speaker{Language: l}, daysTitle(l.Units(r.Unit), r.FirstDay, r.LastDay))
 }
 
 // Tables returns the people who traded and those who did not, with headings in a language.

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/rules/category"
 	"coop/node/report"
 	"coop/ui/api"
-	"coop/ui/words"
 )
 
 // debtNames names the sums among the assets.
@@ -101,7 +100,7 @@ func (w reportWriter) title(x report.Account) (number, name string) {
 	case x.Class != "":
 		title = liabilityNames(w.pr)[x.Class]
 	}
-	return number, Heading(w.pr.Speaker, title)
+	return number, api.Heading(w.pr.Speaker, title)
 }
 
 // category returns a category as it was when the report's year was signed, or else as it is now.
@@ -121,8 +120,5 @@ func (w reportWriter) lineName(key report.Category, otherwise *reason.Reason) st
 		_, name := w.title(report.Account{Category: code})
 		return name
 	}
-	return Heading(w.pr.Speaker, otherwise)
+	return api.Heading(w.pr.Speaker, otherwise)
 }
-
-// Heading words the name of a row or a column.
-func Heading(s words.Speaker, name *reason.Reason) string { return words.Capitalize(s.Text(*name)) }

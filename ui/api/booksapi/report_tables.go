@@ -57,7 +57,7 @@ func (r ReportResponse) Title(l *words.Language) string {
 	case r.From != nil:
 		title = reason.New("report/title-since", unit, first)
 	}
-	return Heading(words.Speaker{Language: l}, title)
+	return api.Heading(words.Speaker{Language: l}, title)
 }
 
 // Tables returns the report as one table for each of the [ReportParts], with headings in a language.
@@ -72,7 +72,7 @@ type reportTables struct {
 	speaker words.Speaker
 }
 
-func (t reportTables) word(name *reason.Reason) string { return Heading(t.speaker, name) }
+func (t reportTables) word(name *reason.Reason) string { return api.Heading(t.speaker, name) }
 
 func (t reportTables) table(name *reason.Reason, columns ...*reason.Reason) sheet.Tab {
 	tab := sheet.Tab{Name: t.word(name)}

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/node/format/sheet"
 	"coop/node/report"
+	"coop/ui/api"
 	"coop/ui/api/internal/zipfile"
 )
 
@@ -54,9 +55,9 @@ func (f accountsFile) writeZip(to io.Writer) error {
 	z.Add("entries.csv", f.writeCSV)
 	z.Add("entries.journal", f.WriteHledger)
 	about, speaker := append(f.about(), f.describeGaps()...), f.writer.pr.Speaker
-	about = append(about, "", Heading(speaker, reason.New("report/zip-contents")))
+	about = append(about, "", api.Heading(speaker, reason.New("report/zip-contents")))
 	if missing := f.addReceipts(z); missing != nil {
-		about = append(append(about, "", Heading(speaker, reason.New("report/zip-missing"))), missing...)
+		about = append(append(about, "", api.Heading(speaker, reason.New("report/zip-missing"))), missing...)
 	}
 	z.AddBytes("about.txt", []byte(strings.Join(about, "\n")+"\n"))
 	return z.Close()
@@ -67,9 +68,9 @@ func (f accountsFile) describeGaps() (lines []string) {
 	pr := f.writer.pr
 	for i, g := range f.gaps {
 		if i == 0 {
-			lines = []string{"", Heading(pr.Speaker, reason.New("report/zip-gaps"))}
+			lines = []string{"", api.Heading(pr.Speaker, reason.New("report/zip-gaps"))}
 		}
-		lines = append(lines, "- "+Heading(pr.Speaker, g.What))
+		lines = append(lines, "- "+api.Heading(pr.Speaker, g.What))
 	}
 	return lines
 }

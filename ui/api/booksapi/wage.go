@@ -12,7 +12,6 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/wage"
-	"coop/node/service/billing"
 	"coop/node/service/debts"
 	"coop/node/service/payroll"
 	"coop/node/service/work"
@@ -302,7 +301,7 @@ func paySlips(pr *api.Presenter, l payroll.PayList) ([]PaySlip, PayFigures) {
 // payWeeks takes the days of the list's month from a slip's work, so that later corrections cannot contradict it.
 func payWeeks(pr *api.Presenter, l payroll.PayList, worker record.ID, work payroll.Work) (all []PayWeek) {
 	sheet, acts := &pr.State.Hours, pr.State.People.Acts
-	first, last := billing.MonthAround(l.Day)
+	first, last := view.MonthAround(l.Day)
 	listed := map[bank.Day]int64{}
 	for _, item := range work.Items {
 		if e, _ := sheet.Entries.Get(item.Entry); !sheet.PurposeOf(e).Kind.Absent() {
@@ -356,9 +355,6 @@ func WarnOfWages(pr *api.Presenter, out *api.CommandResult) {
 		}
 	}
 }
-
-// OwnerName returns the name of one of the co-op's accounts. That of a pay account is in the user's language.
-func OwnerName(pr *api.Presenter, o ledger.Owner) string { return pr.NameOf(o.ID) }
 
 // SeesSickness reports whether the user is shown a worker's leave and sickness apart. The zero ID means all workers.
 func SeesSickness(pr *api.Presenter, worker record.ID) bool {

@@ -81,12 +81,12 @@ func (l PayListResponse) Rows(language *words.Language) [][]sheet.Cell {
 		reason.New("wage/head-gross"), reason.New("wage/head-net"), reason.New("wage/head-employer"),
 		reason.New("wage/head-advance"), reason.New("wage/head-transfer"),
 	} {
-		header = append(header, sheet.Text(Heading(words.Speaker{Language: language}, name)))
+		header = append(header, sheet.Text(api.Heading(words.Speaker{Language: language}, name)))
 	}
 	if len(l.Slips) > 0 {
 		for _, w := range l.Slips[0].Weeks {
 			name := reason.New("wage/head-week", w.From, w.To)
-			header = append(header, sheet.Text(Heading(words.Speaker{Language: language}, name)))
+			header = append(header, sheet.Text(api.Heading(words.Speaker{Language: language}, name)))
 		}
 	}
 	rows := [][]sheet.Cell{header}

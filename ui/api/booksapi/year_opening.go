@@ -64,7 +64,7 @@ func PreviewOpening(pr *api.Presenter, cmd years.ProposeOpening) (OpeningSheetRe
 	if err != nil {
 		return OpeningSheetResponse{}, err
 	}
-	cmd.Title = cmp.Or(cmd.Title, Heading(pr.Speaker, reason.New("opening/title")))
+	cmd.Title = cmp.Or(cmd.Title, api.Heading(pr.Speaker, reason.New("opening/title")))
 	b, err := cmd.Preview(service.NewAuthor(pr.View))
 	if err != nil {
 		return OpeningSheetResponse{}, err

@@ -15,7 +15,6 @@ import (
 	"coop/node/service"
 	"coop/node/service/computer"
 	"coop/node/service/decide"
-	"coop/node/service/payments"
 	"coop/node/service/peers"
 	"coop/node/service/tellers"
 	"coop/node/view"
@@ -379,7 +378,7 @@ func PresentOpening(pr *api.Presenter, cmd decide.OpenProposal) (out Opening, er
 	p.Status = proposal.StatusOpen
 	out.Cautions = api.AppendEach(nil, service.Cautions(pr.View, p), pr.Localize)
 	out.SlowVoters = pr.Localize(peers.SlowVoters(pr.View, p, poll))
-	if same := payments.DuplicateProposal(pr.View, d.Title, d.Effects); same != nil {
+	if same := decide.DuplicateProposal(pr.View, d.Title, d.Effects); same != nil {
 		out.Duplicate = &api.Decision{ID: same.ID, Title: pr.DisplayTitle(*same)}
 	}
 	for _, e := range d.Effects {

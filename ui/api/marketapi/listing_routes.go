@@ -37,7 +37,7 @@ var (
 		Path: "listing", Guests: true,
 		Does: "get one listing with its comments",
 	})
-	CommentRoute = api.DeclareQuery(api.GetComment, api.Route[api.IDRequest, api.Comment]{
+	CommentRoute = api.DeclareQuery(GetComment, api.Route[api.IDRequest, api.Comment]{
 		Path: "comment", Guests: true,
 		Does: "get one comment, even if it is hidden",
 	})
@@ -45,7 +45,7 @@ var (
 		Path: "erasure", Guests: true, Screen: screenErasure,
 		Does: "get the erasure status of a listing or a comment",
 	})
-	CommentsRoute = api.DeclareQuery(api.ListComments, api.Route[api.CommentsRequest, api.CommentsResponse]{
+	CommentsRoute = api.DeclareQuery(ListComments, api.Route[CommentsRequest, CommentsResponse]{
 		Path: "comments",
 		Does: "list the comments on a listing or a proposal",
 	})

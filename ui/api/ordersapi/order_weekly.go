@@ -7,8 +7,8 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
-	"coop/node/service/debts"
 	"coop/node/service/orders"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/api/internal/ical"
 )
@@ -95,7 +95,7 @@ func listOrderDates(pr *api.Presenter, _ api.Nothing) (OrderDatesResponse, error
 // writeOrderEvents writes the deadlines and pickups of recent orders. Those of a cancelled order are marked as such,
 // so that importing the file again removes them.
 func writeOrderEvents(w *ical.Writer, pr *api.Presenter) {
-	for o := range debts.RecentOrders(pr.View) {
+	for o := range view.RecentOrders(pr.View) {
 		more := []string{"DESCRIPTION:" + ical.Text(o.Note)}
 		if o.Status == order.Cancelled || o.Status == order.Failed {
 			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")

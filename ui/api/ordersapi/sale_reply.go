@@ -16,7 +16,6 @@ import (
 	"coop/node/service/sales"
 	"coop/node/view"
 	"coop/ui/api"
-	"coop/ui/api/booksapi"
 	"coop/ui/words"
 )
 
@@ -93,7 +92,7 @@ func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) view.Reply {
 // receiptKey keeps a host or a seller from putting other text into an email.
 var receiptKey = lazy.Regexp(`^[A-Z2-7]{26}$`)
 
-func (w replyWriter) say(r *reason.Reason) string { return booksapi.Heading(w.Speaker, r) }
+func (w replyWriter) say(r *reason.Reason) string { return api.Heading(w.Speaker, r) }
 
 func (w replyWriter) moment(at time.Time) string {
 	if w.zone == time.UTC {

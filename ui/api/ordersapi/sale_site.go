@@ -252,7 +252,7 @@ func publicBylaws(pr *api.Presenter) []PublicClause {
 		for _, choice := range c.Added.Choices {
 			if choice.Value == people.Bylaws.Text(c.Name) {
 				all = append(all,
-					PublicClause{booksapi.Heading(pr.Speaker, c.Added.Label), pr.Speaker.Text(*choice.Label)})
+					PublicClause{api.Heading(pr.Speaker, c.Added.Label), pr.Speaker.Text(*choice.Label)})
 			}
 		}
 	}

@@ -43,7 +43,7 @@ func saleAdjustments(pr *api.Presenter, x sale.Sale) (all []SaleAdjustment, sum 
 	add := func(text *reason.Reason, n int64) {
 		sum += n
 		if n != 0 {
-			all = append(all, SaleAdjustment{booksapi.Heading(pr.Speaker, text), pr.FormatAmount(n, x.Unit)})
+			all = append(all, SaleAdjustment{api.Heading(pr.Speaker, text), pr.FormatAmount(n, x.Unit)})
 		}
 	}
 	handed, rounding := report.HandOverDay(x, sellingZone(pr)), int64(0)
@@ -89,7 +89,7 @@ func presentTaxReceipt(pr *api.Presenter, now sale.Sale) *TaxReceipt {
 	taxes, unrated := books.SaleTaxes(x)
 	r := &TaxReceipt{Number: "S-" + strconv.FormatInt(x.Number+1, 10), Day: day.String(), Seller: setup.InvoiceParty,
 		Taxes: booksapi.TaxedAmounts(pr, taxes, x.Unit)}
-	add := func(line *reason.Reason) { r.Text = append(r.Text, booksapi.Heading(pr.Speaker, line)) }
+	add := func(line *reason.Reason) { r.Text = append(r.Text, api.Heading(pr.Speaker, line)) }
 	money := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: x.Unit} }
 	name := pr.Language.TaxName(tax.Name)
 	for i, t := range taxes {

@@ -164,6 +164,3 @@ func inviteHousehold(ctx context.Context, s *api.Server, p people.Powers) (Invit
 	}
 	return describeInvited(ctx, s, made)
 }
-
-// People returns the display names of people.
-func People(pr *api.Presenter, ids []record.ID) []api.Who { return pr.Whos(ids) }

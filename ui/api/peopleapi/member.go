@@ -237,7 +237,7 @@ func PresentDevice(pr *api.Presenter, key record.Key) Device {
 
 // ProposeMembers opens a proposal to make the given people full members. Each
 // is given by name or ID prefix.
-func ProposeMembers(c *api.Client, ctx context.Context, people []string) (api.CommandResult, error) {
+func ProposeMembers(ctx context.Context, c *api.Client, people []string) (api.CommandResult, error) {
 	var names, ids []string
 	for _, who := range people {
 		m, err := api.Call(ctx, c, MemberRoute, api.WhoRequest{Who: who})

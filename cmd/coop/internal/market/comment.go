@@ -7,7 +7,6 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/node/service/decide"
 	"coop/node/service/market"
-	"coop/ui/api"
 	"coop/ui/api/marketapi"
 )
 
@@ -25,7 +24,7 @@ func commentCmd(t *cli.Terminal) *cobra.Command {
 	c.AddCommand(
 		cli.ListCmd(t, marketapi.CommentsRoute, printAllComments, &cobra.Command{
 			Use: "list ID", Short: "List all comments on a listing or a proposal", Aliases: []string{"ls"},
-		}, func(q *api.CommentsRequest, in *cli.Inputs) { in.Required(&q.ID) }),
+		}, func(q *marketapi.CommentsRequest, in *cli.Inputs) { in.Required(&q.ID) }),
 		cli.QueryCmd(t, marketapi.CommentRoute, shared.PrintComment, &cobra.Command{
 			Use: "show ID", Short: "Show a comment, even if it is hidden",
 		}, cli.BindID),
@@ -69,7 +68,7 @@ stays on the computers that already have it. To delete it there too, use "coop e
 	}, func(cmd *market.WithdrawComment, in *cli.Inputs) { in.Required(&cmd.ID) }, "comment withdrawn")
 }
 
-func printAllComments(t *cli.Terminal, out api.CommentsResponse) {
+func printAllComments(t *cli.Terminal, out marketapi.CommentsResponse) {
 	for _, one := range cli.Limited(t, out).Comments {
 		shared.PrintComment(t, one)
 	}

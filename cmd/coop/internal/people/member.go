@@ -169,7 +169,7 @@ func describeDevice(t *cli.Terminal, d peopleapi.Device) string {
 func proposeMembers(t *cli.Terminal, ctx context.Context, people []string) error {
 	var m api.CommandResult
 	err := t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
-		m, err = peopleapi.ProposeMembers(c, ctx, people)
+		m, err = peopleapi.ProposeMembers(ctx, c, people)
 		return err
 	})
 	if err != nil {

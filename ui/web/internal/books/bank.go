@@ -75,7 +75,7 @@ func counterAccounts(pr *api.Presenter) []string {
 	}
 	for _, o := range pr.State.Ledger.Owners.All() {
 		if o.Kind != ledger.OwnerCapital {
-			names = append(names, booksapi.OwnerName(pr, o))
+			names = append(names, pr.NameOf(o.ID))
 		}
 	}
 	slices.SortFunc(names, alphabet.Compare)

@@ -17,7 +17,6 @@ import (
 	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
-	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -133,7 +132,7 @@ func (x openingLabels) describe(item year.OpeningItem) openingMeaning {
 	} else if m.Value != n.Name && item.Category == "" {
 		m.Label = x.people.Name(item.Account)
 	} else if n.Kind == string(ledger.OwnerPay) { // its name is translated
-		m.Label = peopleapi.People(x.pr, []record.ID{item.Account})[0].Name
+		m.Label = x.pr.Whos([]record.ID{item.Account})[0].Name
 	}
 	return m
 }

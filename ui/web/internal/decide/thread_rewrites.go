@@ -9,7 +9,6 @@ import (
 	"coop/node/service/decide"
 	"coop/ui/api"
 	"coop/ui/api/decideapi"
-	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/shared"
 )
 
@@ -77,7 +76,7 @@ func (t *threadView) addRewrite(pr *api.Presenter, r *round, text string, versio
 	if happenedBefore(pr, entry.at, r.start()) { // the editor had not seen the vote, whose text lacks the edit
 		entry.at = r.start()
 	}
-	out.By = peopleapi.People(pr, editors)
+	out.By = pr.Whos(editors)
 	all := shared.CompareTexts(r.Text, text)
 	out.Excerpts = all[:min(len(all), maxRewriteExcerpts)]
 	out.More = len(all) - len(out.Excerpts)

@@ -10,7 +10,6 @@ import (
 	"coop/node/thread"
 	"coop/ui/api"
 	"coop/ui/api/decideapi"
-	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -87,7 +86,7 @@ func findObjections(pr *api.Presenter, p proposal.Proposal, poll proposal.Poll) 
 			}
 			if poll.Type.Stance(s.MarkingOf(vote).Marks) == tally.Blocking {
 				all = append(all, objection{
-					ID: vote.ID, By: peopleapi.People(pr, []record.ID{voter})[0], Reason: vote.Reason, Changed: changed,
+					ID: vote.ID, By: pr.Whos([]record.ID{voter})[0], Reason: vote.Reason, Changed: changed,
 					Pending: !pr.State.InLog(vote.ID),
 				})
 				break

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"coop/crdt/record"
-	thisComputer "coop/node/service/computer"
 	"coop/node/service/peers"
 	"coop/node/service/tellers"
 	"coop/ui/api"
@@ -90,9 +89,7 @@ func showHome(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	pr.Section(func() { d.Work = summarizeWork(pr) })
 	d.ShowsBalance = d.Work == nil || hasMoney(pr)
 	_, d.AwaitsLink = pr.State.People.Claims(pr.Me)
-	d.Words = pr.Words && !thisComputer.HasTypedPhrase(pr.View)
-	d.PhraseOnLoan = pr.Origin.PhraseOnLoan
-	d.TypedPhrase = thisComputer.HasTypedPhrase(pr.View) && (d.PhraseOnLoan || thisComputer.NeedsPhrase(pr.View))
+	d.describePhrase(pr)
 	d.Awaited = awaitedTellers(pr)
 	if missed, ok := tellers.MissedComputer(pr.View); ok {
 		d.OwnTellerAway = missed.Name

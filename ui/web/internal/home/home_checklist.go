@@ -5,6 +5,8 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/service"
+	"coop/node/service/computer"
+	"coop/ui/api"
 	"coop/ui/api/allapi"
 	"coop/ui/web/internal/books"
 	"coop/ui/web/internal/kit"
@@ -111,4 +113,12 @@ func describeJobStep(v kit.Translator, step allapi.Step) checklistStep {
 		s.Why = v.Say("They count once a second person confirms them.")
 	}
 	return s
+}
+
+// describePhrase sets what Home says of a recovery phrase that is stored on this device.
+func (d *dashboardPage) describePhrase(pr *api.Presenter) {
+	isTyped := computer.HasTypedPhrase(pr.View)
+	d.Words = pr.Words && !isTyped
+	d.PhraseOnLoan = pr.Origin.PhraseOnLoan
+	d.TypedPhrase = isTyped && (d.PhraseOnLoan || computer.NeedsPhrase(pr.View))
 }

@@ -90,7 +90,7 @@ func (r *Request) useAccount(p Route, own *api.Presenter, status allapi.Status) 
 	owners := own.State.People.HelpedBy(own.Me)
 	r.account = accountSwitch{User: *status.Me, Many: len(owners) > MaxSwitchAccounts}
 	if !r.account.Many {
-		r.account.Accounts = SortedByName(peopleapi.People(own, owners))
+		r.account.Accounts = SortedByName(own.Whos(owners))
 	}
 	pr, ended := own.OnBehalfOfOwner(r.chosenAccount(own))
 	if ended != nil || pr.Me.ID == own.Me.ID {

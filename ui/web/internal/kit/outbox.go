@@ -11,7 +11,6 @@ import (
 	"coop/node"
 	"coop/node/command"
 	"coop/ui/api"
-	"coop/ui/api/peopleapi"
 )
 
 // During a phone's [StartCheck], baskets and open votes go to the node's outbox, which signs them afterwards. Pages
@@ -99,7 +98,7 @@ func (r *Request) ReadOutbox(pr *api.Presenter) {
 
 func (r *Request) describeEntry(pr *api.Presenter, e node.OutboxEntry) outboxItem {
 	item := outboxItem{
-		OutboxEntry: e, CanSend: !e.TooLate(pr.View), Whose: peopleapi.People(pr, []record.ID{e.Account})[0],
+		OutboxEntry: e, CanSend: !e.TooLate(pr.View), Whose: pr.Whos([]record.ID{e.Account})[0],
 	}
 	kind := "proposal"
 	if e.Basket != nil {

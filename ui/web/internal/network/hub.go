@@ -136,7 +136,7 @@ func (h *hubStatus) fill(hub *api.Presenter) {
 	for _, p := range hub.OpenProposals() {
 		if len(p.Effects) == 1 && p.Effects[0].Kind == proposal.EffectMembers && decide.AwaitsVote(hub.View, *p) {
 			var names []string
-			for _, who := range peopleapi.People(hub, p.Effects[0].Members) {
+			for _, who := range hub.Whos(p.Effects[0].Members) {
 				names = append(names, who.Name)
 			}
 			h.Admissions = append(h.Admissions, admission{p.ID, p.Title, strings.Join(names, ", ")})

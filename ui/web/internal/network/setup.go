@@ -75,7 +75,7 @@ func newSetupPage(pr *api.Presenter, r *kit.Request) setupPage {
 	}
 	if linked && !link.Closed {
 		d.Network = link.Terms.Name
-		d.Delegates = peopleapi.People(pr, link.Terms.Delegates)
+		d.Delegates = pr.Whos(link.Terms.Delegates)
 		present := map[record.ID]bool{pr.Me.ID: true}
 		for by := range outside.Reports(&pr.State.Acts) {
 			present[by] = true

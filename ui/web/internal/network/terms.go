@@ -20,7 +20,6 @@ import (
 	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/api/networkapi"
-	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -59,7 +58,7 @@ func newTermsForm(pr *api.Presenter, unit, networkUnit string, delegates []recor
 			fit = append(fit, id)
 		}
 	}
-	f.People = peopleapi.People(pr, fit)
+	f.People = pr.Whos(fit)
 	slices.SortFunc(f.People, func(a, b api.Who) int {
 		return cmp.Compare(view.PlainName(a.Name), view.PlainName(b.Name))
 	})

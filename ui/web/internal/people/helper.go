@@ -49,7 +49,7 @@ func findHelperChoices(pr *api.Presenter, withoutDevice bool, but record.ID) (c 
 		}
 	}
 	slices.Sort(c.Roles)
-	c.People, c.Roles = kit.SortedByName(peopleapi.People(pr, ids)), slices.Compact(c.Roles)
+	c.People, c.Roles = kit.SortedByName(pr.Whos(ids)), slices.Compact(c.Roles)
 	for _, total := range people.UsualTotals(pr.State.People) {
 		limit := api.Amount{Unit: total.Unit}
 		u, _ := pr.State.People.Unit(total.Unit)

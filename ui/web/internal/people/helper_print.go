@@ -14,7 +14,6 @@ import (
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
 	"coop/ui/api/decideapi"
-	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/shared"
 )
@@ -60,7 +59,7 @@ func (d *printPage) recipients(pr *api.Presenter, q url.Values) []api.Who {
 	if end < len(ids) {
 		d.More = "?" + q.Encode()
 	}
-	return kit.SortedByName(peopleapi.People(pr, ids))[skip:end]
+	return kit.SortedByName(pr.Whos(ids))[skip:end]
 }
 
 func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
@@ -93,7 +92,7 @@ func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 func showHelperNotices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d printPage
 	var meetings []printedNotice
-	for _, m := range people.ComingMeetings(pr.View) {
+	for _, m := range decide.ComingMeetings(pr.View) {
 		agenda, _ := decide.MeetingText(pr.View, m.Doc, m.Agenda) // the notice is still needed if that cannot be read
 		n := printedNotice{Title: m.Title, Place: m.Place, Text: agenda, At: time.UnixMilli(m.Start)}
 		for _, p := range pr.OpenProposals() {

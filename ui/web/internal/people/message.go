@@ -61,7 +61,7 @@ func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 	if err := cmp.Or(nobody, err); err != nil {
 		return out, err
 	}
-	d := conversationPage{With: peopleapi.People(pr, []record.ID{with.ID})[0],
+	d := conversationPage{With: pr.Whos([]record.ID{with.ID})[0],
 		About: peopleapi.MessageSubject(pr, about),
 		Muted: pr.Hears(messages.ConversationThread(with.ID)) == view.Quiet}
 	q := peopleapi.MessagesRequest{
@@ -73,7 +73,7 @@ func showConversation(pr *api.Presenter, r *kit.Request) (out kit.Page, err erro
 	slices.Reverse(d.Messages)
 	d.Later = len(messages.Roles(pr.View, with.ID, pr.State.TradeParties(about))) > 0
 	readers, refusal := messages.Readers(pr.View, with.ID, pr.State.TradeParties(about))
-	d.Readers = peopleapi.People(pr, readers)
+	d.Readers = pr.Whos(readers)
 	if refusal != nil {
 		d.Refusal = pr.Error(refusal)
 	}

@@ -7,7 +7,6 @@ import (
 	"coop/crdt/record"
 	"coop/node/live/conflict"
 	"coop/ui/api"
-	"coop/ui/api/peopleapi"
 	"coop/ui/web/internal/kit"
 )
 
@@ -40,7 +39,7 @@ func findWordingChoices(pr *api.Presenter, doc record.ID, version []record.ID) (
 				}
 			}
 			choice.Wordings = append(choice.Wordings,
-				wording{Number: n + 1, Text: side.Text, By: peopleapi.People(pr, authors)})
+				wording{Number: n + 1, Text: side.Text, By: pr.Whos(authors)})
 		}
 		all = append(all, choice)
 	}

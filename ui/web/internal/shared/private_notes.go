@@ -30,7 +30,7 @@ func NewTradeTalk(pr *api.Presenter, r *kit.Request, other record.ID) (t TradeTa
 	t.Private = people.Bylaws.Discreet() || r.Typed("message") != ""
 	readers, err := messages.Readers(pr.View, other, []record.ID{pr.Me.ID, other})
 	if err == nil && other != pr.Own().Me.ID {
-		t.With, t.Readers = &peopleapi.People(pr, []record.ID{other})[0], peopleapi.People(pr, readers)
+		t.With, t.Readers = &pr.Whos([]record.ID{other})[0], pr.Whos(readers)
 		t.Later = len(messages.Roles(pr.View, other, []record.ID{pr.Me.ID, other})) > 0
 	}
 	return t
