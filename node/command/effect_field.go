@@ -13,9 +13,9 @@ import (
 type Field struct {
 	FormField // how a form shows it; with an empty Input, forms leave it out
 
-	Choices func(*view.View) []Choice // what a form offers; nil if the value is typed
-	Syntax  []string                  // its alternative placeholders in help, each with its leading separator
-	Scan    Scanner                   // nil if the scanner of an earlier field supplies the value
+	Offer  func(*view.View) []Choice // what a form offers; nil if the value is typed
+	Syntax []string                  // its alternative placeholders in help, each with its leading separator
+	Scan   Scanner                   // nil if the scanner of an earlier field supplies the value
 
 	// Family, if it is not nil, returns further controls that depend on the co-op. Their names begin with the field's
 	// name and a hyphen.
@@ -110,7 +110,7 @@ func BodyField[B any](form FormField, syntax string, read func(a *Author, typed 
 
 // Offering returns f with choices.
 func Offering(choices func(*view.View) []Choice, f Field) Field {
-	f.Choices = choices
+	f.Offer = choices
 	return f
 }
 

@@ -15,7 +15,7 @@ func PersonField(statuses []member.Status) Field {
 		FormField: FormField{
 			Name: "who", Input: InputSelect, Label: reason.New("form/person"), Empty: reason.New("form/no-person"),
 		},
-		Choices: func(v *view.View) []Choice {
+		Offer: func(v *view.View) []Choice {
 			return PersonChoices(v, func(m member.Member) bool { return slices.Contains(statuses, m.Status) })
 		},
 		Syntax: []string{",NAME"},

@@ -98,8 +98,8 @@ func (all Effects) Form(v *view.View, kind string, preset Values) (fields []Form
 
 func (f Field) formField(v *view.View, preset []string) FormField {
 	out := f.FormField
-	if f.Choices != nil {
-		out.Choices = f.Choices(v)
+	if f.Offer != nil {
+		out.Choices = f.Offer(v)
 	}
 	for i, c := range out.Choices {
 		if slices.Contains(preset, c.Value) || (c.Alias != "" && slices.Contains(preset, c.Alias)) {

@@ -11,7 +11,7 @@ import (
 
 // readOwnOutput lists the files that parse a date or a time that Coop itself has written.
 var readOwnOutput = []string{
-	"node/service/decide/meeting_outcome.go", "ui/api/booksapi/payment_statement.go", "ui/web/internal/kit/format.go", "ui/words/period.go",
+	"node/service/decide/meeting_outcome.go", "ui/api/payment.go", "ui/web/internal/kit/format.go", "ui/words/period.go",
 	"ui/web/internal/shared/history.go", "ui/web/internal/computer/past.go",
 	"cmd/coop/internal/computer/past.go", "cmd/coop/internal/books/bank_entries.go",
 }

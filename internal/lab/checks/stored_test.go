@@ -32,8 +32,8 @@ func TestStoredSlicesAreNotComparedWithNil(t *testing.T) {
 	}
 	// These are fields of requests that merely share a name with a stored one.
 	requests := map[string]bool{
-		"node/service/decide/meeting_commands.go Present": true, "node/service/decide/meeting_vote_named.go Votes": true, "ui/api/client.go Body": true,
-		"crdt/rules/listing/columns.go Roles": true, "crdt/rules/listing/refine.go Roles": true,
+		"node/service/decide/meeting_commands.go Present": true, "node/service/decide/board_votes.go Votes": true, "ui/api/client.go Body": true,
+		"node/service/banking/reconcile/memory.go Header": true, "crdt/rules/listing/columns.go Roles": true, "crdt/rules/listing/refine.go Roles": true,
 	}
 	if !stored["Voters"] {
 		t.Fatalf("found %d fields, and not the voters of a proposal", len(stored))

@@ -40,7 +40,7 @@ func boardField() command.Field {
 		FormField: command.FormField{
 			Name: "name", Input: command.InputOne, Label: reason.New("form/board"), Empty: reason.New("form/no-board"),
 		},
-		Choices: func(v *view.View) (choices []command.Choice) {
+		Offer: func(v *view.View) (choices []command.Choice) {
 			for _, b := range v.State.People.Boards.All() {
 				choices = append(choices, command.Choice{Value: b.Name, Name: b.Name})
 			}

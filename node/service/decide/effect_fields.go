@@ -92,9 +92,9 @@ func VersionField() command.Field {
 			Name: "version", Input: command.InputOne, Label: reason.New("form/version"),
 			Empty: reason.New("form/latest-rules"),
 		},
-		Choices: versionChoices,
-		Syntax:  []string{",VERSION"},
-		Scan:    scanVersion,
+		Offer:  versionChoices,
+		Syntax: []string{",VERSION"},
+		Scan:   scanVersion,
 		Read: func(a *command.Author, v command.Values, e *proposal.Effect) (err error) {
 			version, ok := parse.Int[int32](v.Get("version"))
 			e.Amount = int64(version)
@@ -186,7 +186,7 @@ func scanOffice(a *command.Author, name, text string, values command.Values) (st
 func OfficeField() command.Field {
 	return command.Field{
 		FormField: command.FormField{Name: "office", Input: command.InputOne, Label: reason.New("form/office")},
-		Choices: func(v *view.View) (choices []command.Choice) {
+		Offer: func(v *view.View) (choices []command.Choice) {
 			labels := map[string]*reason.Reason{
 				member.Moderator: reason.New("form/office-moderator"),
 				member.Sponsor:   reason.New("form/office-sponsor"),
@@ -226,7 +226,7 @@ func RemovalField() command.Field {
 		FormField: command.FormField{
 			Name: "taken", Input: command.InputOne, Optional: true, Label: reason.New("form/action"),
 		},
-		Choices: func(*view.View) []command.Choice {
+		Offer: func(*view.View) []command.Choice {
 			return []command.Choice{
 				{Value: "", Label: reason.New("form/assign"), Selected: true},
 				{Value: Removal, Label: reason.New("form/remove")},

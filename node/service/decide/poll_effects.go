@@ -48,7 +48,7 @@ func mandateSeatsField() command.Field {
 func mandateTypeField() command.Field {
 	return command.Field{
 		FormField: command.FormField{Name: "method", Input: command.InputOne, Label: reason.New("form/election-type")},
-		Choices: func(*view.View) (choices []command.Choice) {
+		Offer: func(*view.View) (choices []command.Choice) {
 			for i, t := range proposal.ElectionTypes() {
 				choices = append(choices,
 					command.Choice{Value: string(t), Label: member.PollTypeName(t), Selected: i == 0})

@@ -48,7 +48,7 @@ func trusteesField() command.Field {
 	f := tellers.SeatsField(command.MemberStatuses)
 	f.Label = reason.New("form/trustees")
 	f.Syntax = []string{",NAME,NAME,NAME"}
-	f.Choices = trusteeChoices
+	f.Offer = trusteeChoices
 	f.Read = func(a *command.Author, v command.Values, e *proposal.Effect) (err error) {
 		e.Keys, err = tellers.FindSeats(a, v["seat"])
 		if reason.Is(err, "teller/only-phone") || slices.ContainsFunc(e.Keys, a.Coop.IsPhone) {

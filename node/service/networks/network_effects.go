@@ -93,7 +93,7 @@ func markKeptTerms(a *command.Author, t *network.Terms) {
 func delegatesField() command.Field {
 	f := command.PeopleField(command.VoterStatuses).Labelled(reason.New("form/network-delegates"))
 	f.Optional = true
-	f.Choices = func(v *view.View) []command.Choice {
+	f.Offer = func(v *view.View) []command.Choice {
 		link, _ := v.State.Network.Link()
 		all := command.PersonChoices(v, v.State.People.InGoodStanding)
 		for i, c := range all {

@@ -48,8 +48,8 @@ const anyRecipient = "anyone"
 func RecipientField() command.Field {
 	person := command.PersonField(command.TraderStatuses).Labelled(reason.New("form/recipient"))
 	f := person
-	f.Choices = func(v *view.View) []command.Choice {
-		return append(person.Choices(v), command.Choice{Value: anyRecipient, Label: reason.New("form/any-recipient")})
+	f.Offer = func(v *view.View) []command.Choice {
+		return append(person.Offer(v), command.Choice{Value: anyRecipient, Label: reason.New("form/any-recipient")})
 	}
 	f.Read = func(a *command.Author, v command.Values, e *proposal.Effect) error {
 		err := person.Read(a, v, e)
@@ -112,9 +112,9 @@ func BudgetLineField() command.Field {
 			Name: "line", Input: command.InputOne, Label: reason.New("form/budget"),
 			Empty: reason.New("form/no-budget"),
 		},
-		Choices: budgetChoices,
-		Syntax:  []string{"[,LINE]"},
-		Read:    readBudgetLine,
+		Offer:  budgetChoices,
+		Syntax: []string{"[,LINE]"},
+		Read:   readBudgetLine,
 	}
 }
 

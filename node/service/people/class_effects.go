@@ -35,7 +35,7 @@ func classField() command.Field {
 		FormField: command.FormField{
 			Name: "name", Input: command.InputOne, Label: reason.New("form/class"), Empty: reason.New("form/no-class"),
 		},
-		Choices: func(v *view.View) (choices []command.Choice) {
+		Offer: func(v *view.View) (choices []command.Choice) {
 			for _, c := range v.Classes() {
 				choices = append(choices, command.Choice{Value: c.Name, Name: c.Name})
 			}
@@ -80,7 +80,7 @@ func classVoteField() command.Field {
 			}
 			return nil
 		})
-	f.Choices = func(*view.View) []command.Choice {
+	f.Offer = func(*view.View) []command.Choice {
 		return []command.Choice{
 			{Value: Voting, Label: reason.New("form/class-voting")},
 			{Value: NonVoting, Label: reason.New("form/class-non-voting")},

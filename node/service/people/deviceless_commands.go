@@ -150,7 +150,7 @@ var LinkEffects = []command.EffectSpec{
 
 func linkedField() command.Field {
 	f := command.PeopleField(command.MemberStatuses)
-	f.Choices = func(v *view.View) []command.Choice {
+	f.Offer = func(v *view.View) []command.Choice {
 		return command.PersonChoices(v, func(m member.Member) bool { return v.State.People.Links.Has(m.ID) })
 	}
 	return f

@@ -108,7 +108,7 @@ var HearingEffects = []command.EffectSpec{
 // accusedField is a member whose expulsion is being voted on.
 func accusedField() command.Field {
 	f := command.PersonField(command.MemberStatuses)
-	f.Choices = func(v *view.View) []command.Choice {
+	f.Offer = func(v *view.View) []command.Choice {
 		return command.PersonChoices(v, func(m member.Member) bool { return m.Full() && expulsion(v, m.ID) != nil })
 	}
 	f.Read = func(a *command.Author, v command.Values, e *proposal.Effect) error {

@@ -179,7 +179,7 @@ var DepartureEffects = []command.EffectSpec{
 func causeField() command.Field {
 	return command.Field{
 		FormField: command.FormField{Name: "cause", Input: command.InputOne, Label: reason.New("form/cause")},
-		Choices: func(*view.View) []command.Choice {
+		Offer: func(*view.View) []command.Choice {
 			return []command.Choice{
 				{Value: member.ChangeResigned, Label: reason.New("form/resigned")},
 				{Value: member.ChangeDied, Label: reason.New("form/died")},

@@ -20,7 +20,7 @@ func JoinRequestField() command.Field {
 			Name: "card", Input: command.InputJoinRequest, Label: reason.New("form/card"),
 			Empty: reason.New("form/no-card"),
 		},
-		Choices: func(v *view.View) (choices []command.Choice) {
+		Offer: func(v *view.View) (choices []command.Choice) {
 			labels := v.Labels()
 			for _, c := range recoveryRequests(v) {
 				choices = append(choices, command.Choice{
@@ -83,9 +83,9 @@ func SeatsField(statuses []member.Status) command.Field {
 			Name: "seat", Input: command.InputMany, Label: reason.New("form/seats"),
 			Empty: reason.New("form/no-person"),
 		},
-		Choices: func(v *view.View) []command.Choice { return seatChoices(v, statuses) },
-		Syntax:  []string{",NAME,NAME"},
-		Scan:    command.ScanList,
+		Offer:  func(v *view.View) []command.Choice { return seatChoices(v, statuses) },
+		Syntax: []string{",NAME,NAME"},
+		Scan:   command.ScanList,
 		Read: func(a *command.Author, v command.Values, e *proposal.Effect) (err error) {
 			e.Keys, err = FindSeats(a, v["seat"])
 			return err

@@ -175,7 +175,7 @@ func TestLeaverSeesTheUndeliveredDeparture(t *testing.T) {
 	street.Part(others[0])
 	b := webtest.OpenAsMember(t, others[0])
 	b.Post("/computer", "do", "leave", "coop", "Willow Street")
-	webtest.WantText(t, b.Get("/sync/connect"), "Not delivered yet", "Bo left")
+	webtest.WantText(t, b.Get("/sync/connect"), "Not delivered yet", "Bo (left) left the co-op")
 }
 
 // TestStoppingShowsALastPage checks that stopping Coop shows a last page.
