@@ -8,6 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
+	"coop/node/service"
 	"coop/node/view"
 )
 
@@ -50,7 +51,7 @@ func TestRecordDescriptionNamesSubject(t *testing.T) {
 			})},
 		{member.KindInvite, []byte("spam"), reason.New("record/unreadable", member.KindInvite)},
 	} {
-		got := new(view.View).Says(&record.Record{Header: record.Header{Kind: c.kind}, Body: c.body})
+		got := (&view.View{Subjects: service.Subjects}).Says(&record.Record{Header: record.Header{Kind: c.kind}, Body: c.body})
 		if !got.Equal(*c.want) {
 			t.Errorf("%s says %v, want %v", c.kind, got, c.want)
 		}
