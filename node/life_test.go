@@ -19,7 +19,7 @@ import (
 )
 
 // TestSeatMovesToAnotherDevice checks that a teller's seat moves from one device to another, which
-// then keeps the minutes.
+// then keeps the log.
 func TestSeatMovesToAnotherDevice(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -60,7 +60,7 @@ func TestSeatMovesToAnotherDevice(t *testing.T) {
 	}
 }
 
-// TestReturnedMemberNeedsPhraseToReplaceTellers checks that a member who returned after the minutes stalled
+// TestReturnedMemberNeedsPhraseToReplaceTellers checks that a member who returned after the log stalled
 // needs the recovery phrase to sign a forced change of tellers, and that nobody
 // signs two conflicting changes.
 func TestReturnedMemberNeedsPhraseToReplaceTellers(t *testing.T) {

@@ -51,7 +51,7 @@ func TestInvitationOfAnotherHistoryNeverJoins(t *testing.T) {
 }
 
 // TestStaysJoinedWhenPinnedEntriesGo checks that a node stays joined even if the entries that its
-// invitation pins leave the minutes.
+// invitation pins leave the log.
 func TestStaysJoinedWhenPinnedEntriesGo(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")

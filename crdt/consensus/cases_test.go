@@ -174,7 +174,7 @@ func TestEquivocatingSoleTellerRevertsBatch(t *testing.T) {
 		t.Error("taken back twice")
 	}
 	if f.l.Batches() != 1 || f.l.Last() != 1 || f.l.Committed(2) {
-		t.Errorf("got %d batches, last %d, record 2 minuted %v", f.l.Batches(), f.l.Last(), f.l.Committed(2))
+		t.Errorf("got %d batches, last %d, record 2 committed %v", f.l.Batches(), f.l.Last(), f.l.Committed(2))
 	}
 	b, ok := f.l.Next()
 	if !ok || b.Leader != ref {
@@ -324,7 +324,7 @@ func TestStatusMatchesExampleGraphs(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 	if f.l.Committed(1) || !f.l.Committed(0) || f.l.Last() != 0 || f.l.Batches() != 0 {
-		t.Errorf("before the first batch only the founding record is minuted")
+		t.Errorf("before the first batch only the founding record is committed")
 	}
 	if _, ok := f.l.Due(key(3)); ok {
 		t.Error("a device that is no teller is due")

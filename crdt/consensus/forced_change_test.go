@@ -11,7 +11,7 @@ import (
 	"coop/internal/lab/tier"
 )
 
-// forceChange invents a re-seating: a record that branches off a committed leader among
+// forceChange invents a forced change: a record that branches off a committed leader among
 // its ancestors, with other tellers.
 func (w *world) forceChange(j *judge) (r forcedChange, ok bool) {
 	rng := rand.New(rand.NewPCG(w.seed, 11))
@@ -33,7 +33,7 @@ func (w *world) forceChange(j *judge) (r forcedChange, ok bool) {
 	return r, ok && r.tellers != nil
 }
 
-// forced returns a fold that continues from a re-seating.
+// forced returns a fold that continues from a forced change.
 func (f *tellerMachine) forced(w *world, r forcedChange) *tellerMachine {
 	after, _ := f.h.Find(w.recs[r.after].id)
 	by, _ := f.h.Find(w.recs[r.by].id)
@@ -53,13 +53,13 @@ func (f *tellerMachine) checkForced(w *world, view bitset, r forcedChange) (epoc
 		f.t.Fatalf("seed %d: %v: got batches\n%v, want\n%v", w.seed, r, f.batches, want)
 	}
 	if got := f.l.Batches(); got != len(want)+1 {
-		f.t.Fatalf("seed %d: got %d batches counted, want %d and the re-seating", w.seed, got, len(want))
+		f.t.Fatalf("seed %d: got %d batches counted, want %d and the forced change", w.seed, got, len(want))
 	}
 	got := f.l.Epochs()
 	got = got[len(got)-len(own):]
 	for i, e := range own {
 		if got[i].Anchor != w.recs[e.anchor].id || !slices.Equal(got[i].Tellers, keysOf(e.tellers)) {
-			f.t.Fatalf("seed %d: epoch %d after the re-seating is not that of the specification", w.seed, i)
+			f.t.Fatalf("seed %d: epoch %d after the forced change is not that of the specification", w.seed, i)
 		}
 	}
 	committed := w.recs[r.after].past.clone()
@@ -68,7 +68,7 @@ func (f *tellerMachine) checkForced(w *world, view bitset, r forcedChange) (epoc
 	}
 	for ref, i := range f.order {
 		if got := f.l.Committed(history.Ref(ref)); got != committed.has(i) {
-			f.t.Fatalf("seed %d: record %d minuted: got %v", w.seed, i, got)
+			f.t.Fatalf("seed %d: record %d committed: got %v", w.seed, i, got)
 		}
 	}
 	f.checkSince(w, view, r, want, own)
@@ -121,7 +121,7 @@ func (f *tellerMachine) checkSince(w *world, view bitset, r forcedChange, want [
 	}
 }
 
-// The log after a re-seating matches the specification, whether records arrive
+// The log after a forced change matches the specification, whether records arrive
 // before or after it, and after a restart.
 func TestForcedChangeFollowsTheSpecification(t *testing.T) {
 	tier.Long(t)
@@ -168,13 +168,13 @@ func TestForcedChangeFollowsTheSpecification(t *testing.T) {
 		from.settle()
 		from.checkForced(w, view, r)
 	}
-	t.Logf("%d re-seatings, %d epochs, %d batches", tried, epochs, batches)
+	t.Logf("%d forced changes, %d epochs, %d batches", tried, epochs, batches)
 	if tried < 100 || epochs < tried+10 {
 		t.Error("too few to tell")
 	}
 }
 
-// Old tellers that fork without seeing a re-seating cannot revert the log of a
+// Old tellers that fork without seeing a forced change cannot revert the log of a
 // node that pins its branch point.
 func TestPinnedBranchPointCannotBeReverted(t *testing.T) {
 	s := parseStory("a", "a1 a2 a3<a1 b1:a2")

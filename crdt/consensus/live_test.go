@@ -216,7 +216,7 @@ func TestCommitTakesFewHops(t *testing.T) {
 			id := n.send(n.computers[n.rng.IntN(len(n.computers))], "act")
 			took, ok := n.until(id)
 			if !ok {
-				t.Fatalf("%d tellers: act %d is never minuted", m, i)
+				t.Fatalf("%d tellers: act %d is never committed", m, i)
 			}
 			most = max(most, took)
 			n.run()
@@ -226,7 +226,7 @@ func TestCommitTakesFewHops(t *testing.T) {
 			before = n.records
 		}
 		if got := float64(most) / float64(hop); got > 6.5 {
-			t.Errorf("%d tellers: an act was minuted %.1f hops later", m, got)
+			t.Errorf("%d tellers: an act was committed %.1f hops later", m, got)
 		}
 		t.Logf("%d tellers: at most %.1f hops, %.1f records an act", m, float64(most)/float64(hop), float64(n.records)/acts)
 	}
@@ -256,7 +256,7 @@ func TestQuorumCommitsWithTellersAway(t *testing.T) {
 			}
 			took, ok := n.until(id)
 			if !ok || took > 30*time.Second {
-				t.Fatalf("seed %d: %d tellers, %d away: act %d took %v, minuted %v", seed, m, m-q, i, took, ok)
+				t.Fatalf("seed %d: %d tellers, %d away: act %d took %v, committed %v", seed, m, m-q, i, took, ok)
 			}
 			n.run()
 		}
@@ -274,7 +274,7 @@ func TestTellersFallSilentWithoutQuorum(t *testing.T) {
 		id := n.send(n.computers[m], "act")
 		n.run()
 		if n.committedByAll(id) {
-			t.Errorf("%d tellers: minuted by %d", m, q-1)
+			t.Errorf("%d tellers: committed by %d", m, q-1)
 		}
 		if n.records > 1+q {
 			t.Errorf("%d tellers: %d records were written", m, n.records)

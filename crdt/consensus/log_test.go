@@ -155,7 +155,7 @@ func (f *tellerMachine) check(w *world, view bitset, anchors []record.ID) []*see
 	}
 	for ref, i := range f.order {
 		if got := f.l.Committed(history.Ref(ref)); got != committed.has(i) {
-			f.t.Fatalf("seed %d: record %d minuted: got %v", seed, i, got)
+			f.t.Fatalf("seed %d: record %d committed: got %v", seed, i, got)
 		}
 	}
 	return epochs

@@ -34,8 +34,8 @@ type rules struct {
 	anchorAnywhere         bool // blocks need not descend from the anchor
 	anchorUncommitted      bool // a block's ancestors need not prove that the anchor was committed
 	anchorApproved         bool // the anchor need only be ratified among a block's ancestors
-	forcedChangeAnywhere   bool // after a re-seating, a block need only descend from the branch point
-	forcedChangeFromAnchor bool // the ancestors of a re-seating are not ordered again
+	forcedChangeAnywhere   bool // after a forced change, a block need only descend from the branch point
+	forcedChangeFromAnchor bool // the ancestors of a forced change are not ordered again
 }
 
 // seen is a literal implementation of the specification for one epoch. It covers
@@ -337,14 +337,14 @@ func (j *judge) minutes(view bitset) (batches []batch, epochs []*seen) {
 	return j.goOn(view, j.epoch(j.w.tellers, 0, nil), done)
 }
 
-// forcedChange is a valid re-seating, in which the record by seats tellers after the
+// forcedChange is a valid forced change, in which the record by seats tellers after the
 // leader after.
 type forcedChange struct {
 	after, by int
 	tellers   []int
 }
 
-// forced returns the batches and epochs of the log that a re-seating starts.
+// forced returns the batches and epochs of the log that a forced change starts.
 func (j *judge) forced(view bitset, r forcedChange) (batches []batch, epochs []*seen) {
 	natural, _ := j.minutes(view)
 	at := slices.IndexFunc(natural, func(b batch) bool { return b.leader == r.after })

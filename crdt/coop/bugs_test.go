@@ -260,7 +260,7 @@ func TestOnlyDecisiveBranchesFreezeTheCoop(t *testing.T) {
 	equal(t, "the state", bytes.Equal(bytesOf(&d.c.State().Acts), bytesOf(start.Committed)), true)
 }
 
-// TestFrozenCoopRejectsNoTellerChange checks that a frozen co-op has no verdict on a re-seating that
+// TestFrozenCoopRejectsNoTellerChange checks that a frozen co-op has no verdict on a forced change that
 // continues from a later leader.
 func TestFrozenCoopRejectsNoTellerChange(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)

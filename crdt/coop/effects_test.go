@@ -395,7 +395,7 @@ func TestLeavingSettlesVotesAndPayments(t *testing.T) {
 	same(cleo, ana.pull(cleo, dora))
 }
 
-// rejoin returns the desk of a former member who rejoins by an invitation from d.
+// rejoin returns the device of a former member who rejoins by an invitation from d.
 func (d *testDevice) rejoin(who, computer string) *testDevice {
 	d.w.t.Helper()
 	d.w.names++

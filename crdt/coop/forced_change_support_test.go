@@ -59,7 +59,7 @@ func (d *testDevice) takeOver(signers ...*testDevice) record.ID {
 	return d.act(member.KindForcedChange, r.Encode())
 }
 
-// republish has d publish a re-seating under an ID that is smaller than another.
+// republish has d publish a forced change under an ID that is smaller than another.
 func (d *testDevice) republish(r member.ForcedChange, below record.ID) record.ID {
 	for range 1 << 16 {
 		if rec := d.sign(member.KindForcedChange, r.Encode()); rec.ID.Compare(below) < 0 {
@@ -83,7 +83,7 @@ func (l *linden) grow(supporters ...*testDevice) {
 	l.ana.goOn(supporters...)
 }
 
-// wantFollows checks which re-seating decides once all records meet, also if they arrive one at a time.
+// wantFollows checks which forced change decides once all records meet, also if they arrive one at a time.
 func (l *linden) wantFollows(want record.ID) {
 	l.t.Helper()
 	all := l.desk("Ana", "observer", nil).pull(l.desks...)
@@ -100,7 +100,7 @@ func (l *linden) wantFollows(want record.ID) {
 	all.startsWarm()
 }
 
-// Each story returns the re-seating that must decide, or zero for the first branch.
+// Each story returns the forced change that must decide, or zero for the first branch.
 var supportStories = map[string]func(l *linden) record.ID{
 	"the teller returns and admits members": func(l *linden) record.ID {
 		l.grow(l.dee, l.eli, l.desktop)

@@ -32,7 +32,7 @@ func street(t testing.TB) (w *world, ds []*testDevice) {
 	return w, w.desks
 }
 
-// plan returns a re-seating with these tellers, from the desk's last leader.
+// plan returns a forced change with these tellers, from the device's last leader.
 func (d *testDevice) plan(tellers ...*testDevice) member.ForcedChange {
 	r := member.ForcedChange{After: d.c.State().Last}
 	for _, t := range tellers {
@@ -49,7 +49,7 @@ func (w *world) signedBy(r member.ForcedChange, whom ...string) member.ForcedCha
 	return r
 }
 
-// forcedChange returns a desk's description of a re-seating.
+// forcedChange returns a desk's description of a forced change.
 func (d *testDevice) forcedChange(id record.ID) coop.ForcedChange {
 	d.w.t.Helper()
 	for _, r := range d.c.State().ForcedChanges {
@@ -57,7 +57,7 @@ func (d *testDevice) forcedChange(id record.ID) coop.ForcedChange {
 			return r
 		}
 	}
-	d.w.t.Fatalf("%s does not hold the re-seating %s", d.name, id.Short())
+	d.w.t.Fatalf("%s does not hold the forced change %s", d.name, id.Short())
 	return coop.ForcedChange{}
 }
 
@@ -78,7 +78,7 @@ func (d *testDevice) everywhere() {
 	d.refilled()
 	d.startsWarm()
 	equal(t, "snapshot from the stored anchors", bytes.Equal(cachedTables(t, bare), cachedTables(t, d.c)), true)
-	report, err := coop.Examine(d.c.Evidence("ledger")) // some tests write malformed re-seatings
+	report, err := coop.Examine(d.c.Evidence("ledger")) // some tests write malformed forced changes
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -151,7 +151,7 @@ func TestForcedChangeReplacesLostTellers(t *testing.T) {
 }
 
 // startsWarm checks that a start with caches replays no branch from the founding
-// record, whatever re-seatings exist.
+// record, whatever forced changes exist.
 func (d *testDevice) startsWarm() {
 	t, s, founded := d.w.t, cached(d.c), false
 	t.Helper()
@@ -162,7 +162,7 @@ func (d *testDevice) startsWarm() {
 	}
 }
 
-// refilled checks that a node that lost its store reaches the desk's state,
+// refilled checks that a node that lost its store reaches the device's state,
 // wherever it restarts while refilling.
 func (d *testDevice) refilled() {
 	t, anchors := d.w.t, d.c.Log().Anchors()
@@ -190,7 +190,7 @@ func (d *testDevice) refilled() {
 	}
 }
 
-// placed checks that every batch except a re-seating's has records, and that no
+// placed checks that every batch except a forced change's has records, and that no
 // record comes after its descendants.
 func (d *testDevice) placed() {
 	d.w.t.Helper()
@@ -216,7 +216,7 @@ func (d *testDevice) placed() {
 	equal(d.w.t, "batch of the last leader", d.c.Place(d.c.Log().Last()), d.c.Log().Batches())
 }
 
-// TestForcedChangeReordersUnseenCommits checks that when a leader unknown to a re-seating appears,
+// TestForcedChangeReordersUnseenCommits checks that when a leader unknown to a forced change appears,
 // the acts that it committed are ordered again and reported.
 func TestForcedChangeReordersUnseenCommits(t *testing.T) {
 	tier.Long(t)
@@ -253,7 +253,7 @@ func TestForcedChangeReordersUnseenCommits(t *testing.T) {
 	dora.everywhere()
 }
 
-// TestConcurrentForcedChangesConverge checks that the smaller ID wins between two re-seatings,
+// TestConcurrentForcedChangesConverge checks that the smaller ID wins between two forced changes,
 // and that one which replaces the winner overrides both, in any order of arrival.
 func TestConcurrentForcedChangesConverge(t *testing.T) {
 	tier.Long(t)
@@ -305,7 +305,7 @@ func TestConcurrentForcedChangesConverge(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestForcedChangeNeedsEveryRequirement checks that a re-seating is invalid when any one requirement is
+// TestForcedChangeNeedsEveryRequirement checks that a forced change is invalid when any one requirement is
 // missing.
 func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 	tier.Long(t)
@@ -410,14 +410,14 @@ func TestForcedChangeNeedsEveryRequirement(t *testing.T) {
 			sync(w.desks...)
 			equalSlices(t, "tellers", ds[0].c.People().Tellers, []record.Key{ds[0].device(), ds[1].device(), ds[2].device()})
 			commitAll(ds[0], ds[1])
-			equal(t, "the act is minuted and does nothing", len(ds[0].c.State().Pending), 0)
+			equal(t, "the act is committed and does nothing", len(ds[0].c.State().Pending), 0)
 			refuse(t, ds[0].problem(id), test.want)
 			ds[0].everywhere()
 		})
 	}
 }
 
-// TestForcedChangeStaysValid checks that a re-seating stays valid when the co-op later grows
+// TestForcedChangeStaysValid checks that a forced change stays valid when the co-op later grows
 // or a signer leaves, even if the old tellers commit those acts on their branch
 // too.
 func TestForcedChangeStaysValid(t *testing.T) {
@@ -511,7 +511,7 @@ func TestFoundersCannotTakeOverLater(t *testing.T) {
 }
 
 // TestRemovedMembersCannotSignForcedChange checks that a member or device removed after the branch
-// point cannot sign a re-seating.
+// point cannot sign a forced change.
 func TestRemovedMembersCannotSignForcedChange(t *testing.T) {
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
@@ -576,7 +576,7 @@ func TestForcedChangeNeedsMembersAtBranchPoint(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestForcedChangeOutlastsStolenTellerKeys checks that a node that stored a re-seating keeps it when
+// TestForcedChangeOutlastsStolenTellerKeys checks that a node that stored a forced change keeps it when
 // the old tellers' stolen keys fork the log, even after a full replay.
 func TestForcedChangeOutlastsStolenTellerKeys(t *testing.T) {
 	w, ds := street(t)
@@ -591,7 +591,7 @@ func TestForcedChangeOutlastsStolenTellerKeys(t *testing.T) {
 	equal(t, "it counts", eve.problem(id), "")
 	equal(t, "stored", slices.Contains(eve.c.Log().Anchors(), id), true)
 
-	// The thieves write many rounds without seeing the re-seating.
+	// The thieves write many rounds without seeing the forced change.
 	for range 12 {
 		thieves[0].pay(w.id, 1)
 		commitAll(thieves[:3]...)
@@ -611,7 +611,7 @@ func TestForcedChangeOutlastsStolenTellerKeys(t *testing.T) {
 	}
 }
 
-// TestForcedChangeCannotReplaceUnseenOne checks that a re-seating cannot replace one that its author has
+// TestForcedChangeCannotReplaceUnseenOne checks that a forced change cannot replace one that its author has
 // not seen.
 func TestForcedChangeCannotReplaceUnseenOne(t *testing.T) {
 	w, ds := street(t)
@@ -628,7 +628,7 @@ func TestForcedChangeCannotReplaceUnseenOne(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestForcedChangeDecidesClosedPoll checks that a re-seating decides a poll that most of its
+// TestForcedChangeDecidesClosedPoll checks that a forced change decides a poll that most of its
 // tellers had already closed.
 func TestForcedChangeDecidesClosedPoll(t *testing.T) {
 	w, ds := street(t)
@@ -647,7 +647,7 @@ func TestForcedChangeDecidesClosedPoll(t *testing.T) {
 	eve.everywhere()
 }
 
-// TestRegisterAttributesDecisionsToForcedChange checks that decisions triggered by a re-seating are
+// TestRegisterAttributesDecisionsToForcedChange checks that decisions triggered by a forced change are
 // attributed to it, after a full replay and after a restore.
 func TestRegisterAttributesDecisionsToForcedChange(t *testing.T) {
 	tier.Long(t)
@@ -683,7 +683,7 @@ func TestRegisterAttributesDecisionsToForcedChange(t *testing.T) {
 	eve.everywhere()
 }
 
-// Republishing a re-seating's signatures under a smaller ID reverts nothing.
+// Republishing a forced change's signatures under a smaller ID reverts nothing.
 func TestCopiedForcedChangeRevertsNothing(t *testing.T) {
 	w, ds := street(t)
 	eve, liar := ds[4], ds[5]

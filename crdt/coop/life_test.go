@@ -94,7 +94,7 @@ func (l *randomRun) look(d *testDevice) {
 	s.Committed.Ledger.CheckZero()
 	l.leaders = append(l.leaders, s.Last)
 	if len(s.ForcedChanges) > 0 {
-		return // the minutes may continue on another branch, from an earlier batch
+		return // the log may continue on another branch, from an earlier batch
 	}
 	batches, means := d.c.Log().Batches(), string(bytesOf(s.Committed))
 	if other, ok := l.minutes[batches]; ok && other != means {
@@ -441,14 +441,14 @@ func TestSameRecordsGiveSameState(t *testing.T) {
 				t.Errorf("seed %d, order %d: got the problems\n%swant\n%s", seed, order, problems(got), problems(want))
 			}
 			if !slices.Equal(got.Pending, want.Pending) || got.Order != want.Order || !slices.Equal(got.Heads, want.Heads) {
-				t.Errorf("seed %d, order %d: %d pending, %d minuted; want %d, %d", seed, order, len(got.Pending), got.Order, len(want.Pending), want.Order)
+				t.Errorf("seed %d, order %d: %d pending, %d committed; want %d, %d", seed, order, len(got.Pending), got.Order, len(want.Pending), want.Order)
 			}
 		}
 		if t.Failed() {
 			t.Fatalf("seed %d", seed)
 		}
 	}
-	t.Logf("%d lives: %d proposals passed, %d effects failed, %d acts against the rules, %d forks, %d changes of tellers, %d records minuted, %d re-seatings took back %d acts", randomRuns, passed, failed, wrong, forks, epochs, committed, forced, took)
+	t.Logf("%d lives: %d proposals passed, %d effects failed, %d acts against the rules, %d forks, %d changes of tellers, %d records committed, %d forced changes took back %d acts", randomRuns, passed, failed, wrong, forks, epochs, committed, forced, took)
 	if passed < randomRuns || failed == 0 || wrong < randomRuns || forks == 0 || epochs == 0 || committed < 10*randomRuns || forced < randomRuns/8 || took == 0 {
 		t.Error("too little happened in these lives for them to prove anything")
 	}

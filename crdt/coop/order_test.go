@@ -249,7 +249,7 @@ func TestNodesAgreeAfterTellersEquivocate(t *testing.T) {
 	}
 }
 
-// restart returns the desk restored from its snapshot and store.
+// restart returns the device restored from its snapshot and store.
 func (d *testDevice) restart() *testDevice {
 	d.w.t.Helper()
 	again := &testDevice{w: d.w, who: d.who, name: d.name + " restarted", key: d.key, held: slices.Clone(d.held)}

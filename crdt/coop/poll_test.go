@@ -40,7 +40,7 @@ func (d *testDevice) amendPoll(id record.ID) record.ID {
 	}))
 }
 
-// sortLater makes the desk's next record sort after those that others write in a partition.
+// sortLater makes the device's next record sort after those that others write in a partition.
 func (d *testDevice) sortLater() *testDevice {
 	for range 5 {
 		d.ack()

@@ -107,7 +107,7 @@ func agreed(t *testing.T, s *coop.State) {
 	}
 	for _, r := range s.ForcedChanges {
 		if texts.MatchString(r.Reason.Error()) {
-			t.Errorf("a re-seating is kept with a text: %v", r.Reason)
+			t.Errorf("a forced change is kept with a text: %v", r.Reason)
 		}
 	}
 }
@@ -168,7 +168,7 @@ func TestRefusedRecordLeavesNoTrace(t *testing.T) {
 	}
 }
 
-// after writes a record and returns the desk.
+// after writes a record and returns the device.
 func (d *testDevice) after(kind string) *testDevice {
 	d.write(kind, nil)
 	return d

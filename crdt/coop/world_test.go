@@ -118,7 +118,7 @@ func (d *testDevice) load(ref history.Ref) *record.Record { return d.held[ref] }
 
 func (d *testDevice) device() record.Key { return d.key.Public() }
 
-// id returns the ID of the desk's member.
+// id returns the ID of the device's member.
 func (d *testDevice) id() record.ID { return member.MemberID(d.w.id, rootOf(d.who).Public()) }
 
 // add admits a record.
@@ -153,7 +153,7 @@ func sync(desks ...*testDevice) {
 	}
 }
 
-// sign signs a record that descends from all of the desk's records.
+// sign signs a record that descends from all of the device's records.
 func (d *testDevice) sign(kind string, body []byte) *record.Record {
 	d.w.t.Helper()
 	d.w.clock += 1000
@@ -236,7 +236,7 @@ func (w *world) deviceGrant(who, name string) []byte {
 	return c.Encode()
 }
 
-// addDevice adds another device of the desk's member and returns its desk.
+// addDevice adds another device of the device's member and returns its desk.
 func (d *testDevice) addDevice(name string) *testDevice {
 	d.w.t.Helper()
 	d.act(member.KindDeviceAdd, d.w.deviceGrant(d.who, name))
@@ -325,7 +325,7 @@ func commitAll(tellers ...*testDevice) {
 			d.pull(tellers...).ack()
 		}
 	}
-	w.t.Fatalf("%d acts are not minuted although %d tellers talk", tellers[0].c.Provisional(), len(tellers))
+	w.t.Fatalf("%d acts are not committed although %d tellers talk", tellers[0].c.Provisional(), len(tellers))
 }
 
 // same checks that the desks have the same records and the same state.

@@ -292,7 +292,7 @@ func TestHeaderOnlyEditChangesNothing(t *testing.T) {
 	doc := w.create(0)
 	rec := w.sign(0, document.KindEdit, document.Edit{Doc: doc, Ops: []document.Op{document.PutInt("price", 1)}}.Encode())
 	if _, err := w.nodes[0].add(rec.Erase()); !reason.Is(err, "document/hollow") {
-		t.Errorf("a hollow record: %v", err)
+		t.Errorf("a header-only record: %v", err)
 	}
 	w.mustEdit(0, doc, document.PutBool("open", true))
 	if v := w.value(0, doc); v.Int("price") != 0 || !v.Bool("open") {

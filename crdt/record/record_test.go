@@ -177,13 +177,13 @@ func checkForms(t interface {
 	headerOnly := r.Erase()
 	d, err := record.Decode(headerOnly.Encode())
 	if err != nil {
-		t.Fatalf("hollow: %v", err)
+		t.Fatalf("header-only: %v", err)
 	}
 	if d.ID != r.ID || d.Sig != r.Sig || !d.HeaderOnly || d.Body != nil {
-		t.Fatalf("hollow: got %+v of %+v", d, r)
+		t.Fatalf("header-only: got %+v of %+v", d, r)
 	}
 	if (d.Verify() == nil) != (r.Verify() == nil) {
-		t.Fatalf("hollow: the signature is judged in another way")
+		t.Fatalf("header-only: the signature is judged in another way")
 	}
 	trusted, err := record.Trusted(r.Raw, r.Sig, r.Body, r.HeaderOnly)
 	if err != nil {

@@ -456,7 +456,7 @@ func checkDecoded(t *testing.T, v recordVector, body []byte) {
 		t.Errorf("fields: got %+v, want %+v", d.Header, v)
 	}
 	if d.HeaderOnly != v.HeaderOnly || d.HeaderOnly != (d.Body == nil) || !d.HeaderOnly && !bytes.Equal(d.Body, body) {
-		t.Errorf("hollow %v with a body of %d bytes, want %v and %d", d.HeaderOnly, len(d.Body), v.HeaderOnly, len(body))
+		t.Errorf("header-only %v with a body of %d bytes, want %v and %d", d.HeaderOnly, len(d.Body), v.HeaderOnly, len(body))
 	}
 	wantCoop := d.Coop
 	if v.Seq == 1 && len(v.Parents) == 0 {

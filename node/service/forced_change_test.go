@@ -56,7 +56,7 @@ func TestMembersReplaceTellersBySigningFile(t *testing.T) {
 	if _, err := (tellers.SignForcedChange{File: []byte("a letter")}).Terms(chi.author()); !reason.Is(err, "reseat/file") {
 		t.Errorf("of another file: got %v", err)
 	}
-	ana.mustRun(payments.AcceptAlways{Max: "5"}) // advances the minutes
+	ana.mustRun(payments.AcceptAlways{Max: "5"}) // advances the log
 	if err := tellers.CheckForcedChange(chi.author(), along); !reason.Is(err, "reseat/elsewhere") {
 		t.Errorf("after the minutes went on: got %v", err)
 	}

@@ -23,7 +23,7 @@ func cheated(t *testing.T) (w *world, ada, bo *node) {
 		}
 	}
 	if bo.commit(); len(bo.coop.Lacking()) != 5 {
-		t.Fatal("hollow records are not taken")
+		t.Fatal("header-only records are not taken")
 	}
 	return w, ada, bo
 }

@@ -167,7 +167,7 @@ func TestTellerAcksOnlyOrderedOperations(t *testing.T) {
 		t.Errorf("%d acks for an act, want 1", got)
 	}
 	if !bo.coop.State().InLog(act.ID) {
-		t.Error("Bo does not see that it is minuted")
+		t.Error("Bo does not see that it is committed")
 	}
 	if got := bo.count(coop.KindAck); got != 1 {
 		t.Errorf("Bo, who is no teller, wrote %d acks beside the one asked for", got-1)
@@ -211,12 +211,12 @@ func TestTellersWaitForAbsentLeadersInTurn(t *testing.T) {
 			if c.want > 0 {
 				w.pass(c.want - time.Millisecond)
 				if committed() {
-					t.Errorf("minuted %v after it was written, want %v", w.now.Sub(began), c.want)
+					t.Errorf("committed %v after it was written, want %v", w.now.Sub(began), c.want)
 				}
 			}
 			w.pass(began.Add(c.want).Sub(w.now))
 			if !committed() {
-				t.Errorf("not minuted %v after it was written", w.now.Sub(began))
+				t.Errorf("not committed %v after it was written", w.now.Sub(began))
 			}
 			w.pass(10 * time.Second)
 			held := len(author.disk)

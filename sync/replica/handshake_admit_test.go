@@ -400,7 +400,7 @@ func TestUncommittedRemovalAllowsHandshake(t *testing.T) {
 		t.Fatal("Chi has not heard that Bo left")
 	}
 	if !l.up {
-		t.Error("Chi's node closed the door on an act that is not minuted")
+		t.Error("Chi's node closed the door on an act that is not committed")
 	}
 	l.close()
 	if l := w.dial(bo, chi); !l.up || len(chi.eventReasons(replica.EventHandshakeRefused)) > 0 {

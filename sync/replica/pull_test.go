@@ -656,7 +656,7 @@ func TestNewcomerReactsToPeersPull(t *testing.T) {
 			}
 			phone.leader = ana.coop.State().Last
 			if at, held := bo.coop.History().Find(phone.leader); phone.leader == before || !held || !bo.coop.Log().Committed(at) {
-				t.Fatal("nothing was minuted")
+				t.Fatal("nothing was committed")
 			}
 		}
 		return false

@@ -431,6 +431,6 @@ func FuzzDecodeGossip(f *testing.F) {
 
 func TestHeaderOnlyGossipIsRefused(t *testing.T) {
 	if _, _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{chain(t, 1)[1].Erase()})); err == nil {
-		t.Error("a hollow record passes as news")
+		t.Error("a header-only record passes as news")
 	}
 }

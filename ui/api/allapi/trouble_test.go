@@ -81,7 +81,7 @@ func TestRejectedRecordsAreMergedAndCounted(t *testing.T) {
 	h.Anything(1, 100)
 	ana := serve(t, h)
 	s := ana.See().State
-	want := s.Acts.Problems.Len() + s.Contents.Problems.Len() // re-seatings are told of for themselves
+	want := s.Acts.Problems.Len() + s.Contents.Problems.Len() // forced changes are told of for themselves
 	out := ask(t, ana, computerapi.TroublesRoute, none)
 	seen, records, more := map[string]bool{}, 0, 0
 	for _, got := range out.Troubles {
