@@ -18,15 +18,9 @@ const (
 	maxDuplicateScan = 2000
 )
 
-// duplicatePayment returns the latest payment or request that equals p in direction, accounts, unit and amount, and
-// that is either unanswered or was completed in the last 24 hours. Notes are ignored, because someone who repeats a
-// payment by mistake may word it differently.
-func duplicatePayment(v *view.View, p ledger.Payment) (found ledger.Payment, ok bool) {
-	return DuplicatePaymentOn(v, p, v.Today())
-}
-
-// DuplicatePaymentOn returns an open or recent payment that p, which happened on a day, may repeat. It compares them as
-// [duplicatePayment] does, except that one which states another day differs.
+// DuplicatePaymentOn returns the latest payment or request that p, which happened on a day, may repeat. That equals p
+// in direction, accounts, unit and amount, states no other day, and is either unanswered or was completed in the last
+// 24 hours. Notes are ignored, because someone who repeats a payment by mistake may word it differently.
 func DuplicatePaymentOn(v *view.View, p ledger.Payment, day bank.Day) (found ledger.Payment, ok bool) {
 	same := func(o ledger.Payment) bool {
 		return o.Asked == p.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount &&
