@@ -62,7 +62,7 @@
 //     subject's package. Move money only through [ledger.State].
 //  2. List it in the kinds method of its subject (subject.go). If the act
 //     returns an error, all its changes are rolled back.
-//  3. For a new subject, add its state to [Acts] and raise snapshotVersion. The
+//  3. For any new table, add it to [Acts] and raise snapshotVersion. The
 //     digest must not change for co-ops that have not adopted its rules.
 //  4. If it has a deadline, give the subject a due method, which [Coop.Due] calls.
 //
