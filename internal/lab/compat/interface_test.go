@@ -201,19 +201,25 @@ func TestCommandFieldsRemain(t *testing.T) {
 	}
 }
 
+// countJSONTags counts the fields by name in the commands and the bridge to Automerge apps.
 func countJSONTags(t *testing.T, root string) map[string]int {
-	counts, tag, commands := map[string]int{}, regexp.MustCompile("`json:\"(\\w+)"), os.DirFS(filepath.Join(root,
-		"cmd"))
-	check(t, fs.WalkDir(commands, ".", func(path string, _ fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path,
-			"_test.go") || strings.HasPrefix(path, "bench/") {
+	counts, tag, source := map[string]int{}, regexp.MustCompile("`json:\"(\\w+)"), os.DirFS(root)
+	check(t, fs.WalkDir(source, ".", func(path string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() && slices.Contains([]string{".git", "bin", "node_modules", "bench"}, d.Name()) {
+			return fs.SkipDir
+		}
+		isCounted := strings.HasPrefix(path, "cmd/") || strings.HasPrefix(path, "ui/automerge/")
+		if err != nil || !isCounted || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
-		b, err := fs.ReadFile(commands, path)
+		b, err := fs.ReadFile(source, path)
 		for _, m := range tag.FindAllSubmatch(b, -1) {
 			counts[string(m[1])]++
 		}
 		return err
 	}))
+	if len(counts) < 50 {
+		t.Fatalf("found only %d fields in %s", len(counts), root)
+	}
 	return counts
 }
