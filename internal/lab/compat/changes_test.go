@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -62,6 +63,9 @@ type oldRulesChanges struct {
 	offers []string // the fields that say what one can do next
 	routes []string // those that had an empty answer, and now have that of the latest rules
 }
+
+// unreadableAck matches the wrong description that releases up to 0.9 gave of an acknowledgement.
+var unreadableAck = regexp.MustCompile(`"code":\s*"record/unreadable",\s*"args":\s*\[\s*"ack"\s*\]`)
 
 // A correction replaces a part of a route's answer that a release gave wrongly for [correctedHome].
 type correction struct{ route, was, is string }

@@ -104,6 +104,7 @@ func withoutNotice(stderr string) string {
 
 // lostFromAnswer compares a recorded JSON answer with the present one. isOld says that the co-op must upgrade.
 func (l *lab) lostFromAnswer(was, is string, isOld bool) []string {
+	was = unreadableAck.ReplaceAllString(was, `"code":"record/ack"`)
 	before, now := decodeAll(l.t, was), decodeAll(l.t, is)
 	if len(before) == 1 && len(now) == 1 {
 		alignTasks(before[0], now[0], isOld)
