@@ -30,24 +30,23 @@ var built = map[string][]string{
 		"amount/out-of-range", "effect/card-size", "effect/days", "effect/parts", "effect/people", "effect/text-length",
 		"proposal/title-length", "vote/reason-length",
 	},
-	"node/service/explain.go code":                       with(notable, ""),
-	`node/service/explain.go code + "-noted"`:            with(notable, "-noted"),
-	"node/service/explain.go kind":                       with(troubleKinds, ""),
-	`node/service/explain.go kind + "-means"`:            with(troubleKinds, "-means"),
-	`node/service/explain.go kind + "-do"`:               with(troubleKinds, "-do"),
+	"node/view/describe.go code":                         with(notable, ""),
+	`node/view/describe.go code + "-noted"`:              with(notable, "-noted"),
+	"node/service/computer/troubles.go kind":             with(troubleKinds, ""),
+	`node/service/computer/troubles.go kind + "-means"`:  with(troubleKinds, "-means"),
+	`node/service/computer/troubles.go kind + "-do"`:     with(troubleKinds, "-do"),
 	`node/view/find.go what + "/none"`:                   with(append(either, found...), "/none"),
 	`node/view/find.go what + "/several"`:                with(append(either, found...), "/several"),
 	`node/view/find.go what + "/short-id"`:               with(found, "/short-id"),
-	"node/view/names.go code":                            {"gone/left", "gone/expelled"},
-	`node/view/names.go code + "-owing"`:                 {"gone/left-owing", "gone/expelled-owing"},
+	"node/view/names_doubts.go code":                     {"gone/left", "gone/expelled"},
+	`node/view/names_doubts.go code + "-owing"`:          {"gone/left-owing", "gone/expelled-owing"},
 	`node/service/tellers/tellers.go code + "connected"`: with([]string{"teller/", "teller/has-it-"}, "connected"),
 	`node/service/tellers/tellers.go code + "reached"`:   with([]string{"teller/", "teller/has-it-"}, "reached"),
 	`node/service/tellers/tellers.go code + "wrote"`:     with([]string{"teller/", "teller/has-it-"}, "wrote"),
-	"node/service/due.go code":                           {"due/accept", "due/pay"},
-	"node/view/notification.go code": {
-		"news/offers", "news/needs", "news/passed", "news/rejected", "news/withdrawn", "news/may-pay",
-	},
-	"node/format/pricelist/bnn.go code": {"supplier/bnn-partial", "supplier/bnn-no-end"},
+	"node/service/notifications.go code":                 {"due/accept", "due/pay"},
+	"node/service/market/listing.go code":                {"news/offers", "news/needs"},
+	"node/service/decide/proposal.go code":               {"news/passed", "news/rejected", "news/withdrawn", "news/may-pay"},
+	"node/format/pricelist/bnn.go code":                  {"supplier/bnn-partial", "supplier/bnn-no-end"},
 	"node/format/pricelist/catalogue.go code": {
 		"supplier/bnn-deposits", "supplier/bnn-specials", "supplier/case-weight", "supplier/hidden-rows",
 		"supplier/more-doubts", "supplier/one-kilogram", "supplier/rounded", "supplier/sold-out",
@@ -69,7 +68,7 @@ var notable = []string{
 	"record/votes", "record/shows",
 }
 
-// troubleKinds lists the values of coop.TroubleKind, and the kind that package desk adds.
+// troubleKinds lists the values of coop.TroubleKind, and the kind that package computer adds.
 var troubleKinds = []string{
 	"trouble/tellers", "trouble/fork", "trouble/spent", "trouble/invite", "trouble/votes", "trouble/late",
 	"trouble/gone", "trouble/void", "trouble/automerge",
