@@ -1,7 +1,7 @@
 // Package peers says what this node knows of other devices. It is the lowest service, and has no commands.
 //
-//   - Who is online, and whether enough tellers are to commit an operation: [Reached], [TellersReachable] and
-//     [LastSeen].
+//   - Which devices are online, and whether enough tellers can be reached to commit an operation: [Reached],
+//     [TellersReachable] and [LastSeen].
 //   - How far the user's records have travelled: [DeliveryOf], [ReachOf] and [Undelivered].
 //   - How long records take where they go by drive: [UsualConfirmation], [SlowVoters] and [NextTrip].
 //   - Which acts were rejected for good, and can be repeated: [LostActs].
