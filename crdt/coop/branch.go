@@ -140,9 +140,11 @@ func (c *Coop) settleBranch(l *branch) (moved, taken bool) {
 			c.applyNextBatch(l)
 		}
 	}
-	for c.applyNextBatch(l) {
-		moved = true
-	}
+	c.undoList.Hold(func() {
+		for c.applyNextBatch(l) {
+			moved = true
+		}
+	})
 	taken = taken || l.rolledBack
 	l.rolledBack = false
 	return moved, taken

@@ -67,6 +67,7 @@ type tree struct {
 	// Lookups write to these only within [Undo.Do], when no other goroutine can read the tree.
 	path   btree.PathHint // where the previous search ended, which is usually near the next
 	sought unsafe.Pointer // room for one key, or nil; see [probe]
+	recent unsafe.Pointer // the row that was last found or written, or nil
 }
 
 // hint returns what speeds up a search of the B-tree, or nil if others may be reading it.
@@ -75,6 +76,13 @@ func (t *tree) hint() *btree.PathHint {
 		return nil
 	}
 	return &t.path
+}
+
+// remember notes a row for the next lookup, which often has the same key, unless others may be reading the tree.
+func (t *tree) remember(row unsafe.Pointer) {
+	if t.undo != nil {
+		t.recent = row
+	}
 }
 
 // changes returns the B-tree of t. No field or method of tree names the B-tree's type, or every
@@ -118,7 +126,8 @@ func (h *head) writable() *tree {
 	if old := h.tree; old.shared || old.walks.Load() > 0 {
 		h.tree = h.share().tree.copy()
 		if old.owner == h {
-			old.undo.listWritesOf(h)
+			h.tree.undo, h.tree.owner = old.undo, h
+			old.untrack(h)
 		}
 	}
 	return h.tree
@@ -188,17 +197,18 @@ func (h *head) put(row unsafe.Pointer) {
 	if !had {
 		t.len++
 	}
+	t.remember(row)
 	t.undo.add(w)
 }
 
+// delete removes a key that is present.
+//
 //go:noinline
 func (h *head) delete(k unsafe.Pointer) {
-	if !h.tree.has(k) {
-		return
-	}
 	w := write{head: h, len: h.tree.len, key: k}
 	t := h.writable()
 	t.len--
+	t.recent = nil
 	if _, kept := t.search(k); kept {
 		w.old, w.hadItem = changes(t).Set(t.keyItem(k))
 	} else {

@@ -53,7 +53,7 @@ type typed[K Ordered[K], V any] struct{ untyped }
 func (t typed[K, V]) Get(k K) (V, bool)        { return get[K, V](t.head, k) }
 func (t typed[K, V]) Has(k K) bool             { return has(t.head, k) }
 func (t typed[K, V]) Put(k K, v V)             { t.head.put(unsafe.Pointer(&pair[K, V]{Key: k, Value: v})) }
-func (t typed[K, V]) Delete(k K)               { t.head.delete(unsafe.Pointer(&k)) }
+func (t typed[K, V]) Delete(k K)               { remove(t.head, k) }
 func (t typed[K, V]) All() iter.Seq2[K, V]     { return rows[K, V](t.head, nil, up) }
 func (t typed[K, V]) From(k K) iter.Seq2[K, V] { return rows[K, V](t.head, &k, up) }
 func (t typed[K, V]) Down(k K) iter.Seq2[K, V] { return rows[K, V](t.head, &k, down) }

@@ -9,9 +9,10 @@ import "unsafe"
 type Undo struct {
 	shared  []sharedTree // of all calls in progress, followed by those tracked for the next
 	covered int          // how many of shared belong to calls in progress
-	listed  []*tree      // the trees whose writes are listed
+	listed  []*head      // the tables whose writes are listed
 	writes  []write
-	depth   int // the calls of [Undo.Do] in progress
+	depth   int  // the calls of [Undo.Do] in progress
+	held    bool // whether [Undo.Hold] is in progress
 }
 
 // sharedTree is the tree that a table had when it was tracked.
@@ -35,18 +36,14 @@ func (u *Undo) track(h *head) {
 	case h.tree.shared:
 		u.shared = append(u.shared, sharedTree{h, h.tree})
 	default:
-		u.listWritesOf(h)
+		h.tree.undo, h.tree.owner = u, h
+		u.listed = append(u.listed, h)
 	}
 }
 
-func (u *Undo) listWritesOf(h *head) {
-	h.tree.undo, h.tree.owner = u, h
-	u.listed = append(u.listed, h.tree)
-}
-
-// add notes a write, unless u is nil.
+// add notes a write that a call of [Undo.Do] may have to revert. u may be nil.
 func (u *Undo) add(w write) {
-	if u != nil {
+	if u != nil && u.depth > 0 {
 		u.writes = append(u.writes, w)
 	}
 }
@@ -66,6 +63,7 @@ func (u *Undo) Do(change func() error) error {
 		}
 		u.writes = truncate(u.writes, start)
 		for _, was := range u.shared[outer:] {
+			was.head.tree.untrack(was.head)
 			was.head.tree = was.tree
 		}
 	}
@@ -77,10 +75,42 @@ func (u *Undo) end(outer int) {
 	u.shared, u.covered = truncate(u.shared, outer), outer
 	u.depth--
 	if u.depth == 0 {
-		for _, t := range u.listed {
-			t.undo, t.owner = nil, nil
-		}
-		u.listed, u.writes = truncate(u.listed, 0), truncate(u.writes, 0)
+		u.writes = truncate(u.writes, 0)
+		u.release()
+	}
+}
+
+// Hold runs work that calls [Undo.Do] many times. The tables stay tracked between those calls, which makes the calls
+// and all lookups faster. No other goroutine may get one of the tables, or a clone of it, until Hold returns.
+func (u *Undo) Hold(work func()) {
+	defer func(held bool) {
+		u.held = held
+		u.release()
+	}(u.held)
+	u.held = true
+	work()
+}
+
+// maxHeld is the number of tables above which [Undo.Hold] starts afresh. Some of them have been replaced by their
+// clones, and would keep their old rows in memory.
+const maxHeld = 256
+
+// release stops tracking all tables, unless a call is still in progress.
+func (u *Undo) release() {
+	if u.depth > 0 || (u.held && len(u.listed) <= maxHeld) {
+		return
+	}
+	for _, h := range u.listed {
+		h.tree.untrack(h)
+	}
+	u.listed = truncate(u.listed, 0)
+}
+
+// untrack ends the listing of h's writes to t, if there is one.
+func (t *tree) untrack(h *head) {
+	if t.owner == h {
+		t.undo, t.owner = nil, nil
+		t.recent = nil
 	}
 }
 
@@ -93,6 +123,7 @@ func truncate[T any](s []T, n int) []T {
 func (w write) revert() {
 	t := w.head.writable()
 	t.len = w.len
+	t.recent = nil
 	if w.hadItem {
 		changes(t).Set(w.old)
 	} else {

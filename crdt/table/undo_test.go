@@ -27,12 +27,18 @@ type undoModel struct {
 	rows   tableOf
 	want   mapOf
 	undo   table.Undo
+	last   record.ID // the key that was used last
 	clones []tableOf
 	saved  []mapOf
 }
 
 func (m *undoModel) play(t *rapid.T, depth int) {
-	key := func() record.ID { return idOf(rapid.IntRange(0, 90).Draw(t, "key")) }
+	key := func() record.ID {
+		if rapid.Bool().Draw(t, "another key") {
+			m.last = idOf(rapid.IntRange(0, 90).Draw(t, "key"))
+		}
+		return m.last
+	}
 	for range rapid.IntRange(0, 8).Draw(t, "steps") {
 		switch step := rapid.IntRange(0, 7).Draw(t, "step"); {
 		case step < 2:
@@ -56,7 +62,17 @@ func (m *undoModel) play(t *rapid.T, depth int) {
 		default:
 			m.playAtomically(t, depth-1)
 		}
+		m.checkLast(t)
 		check(t, m.rows, m.want)
+		m.checkLast(t)
+	}
+}
+
+// checkLast looks up the key that was used last, which the table may remember.
+func (m *undoModel) checkLast(t *rapid.T) {
+	got, ok := m.rows.Get(m.last)
+	if want, has := m.want[m.last]; ok != has || got.N != want.N {
+		t.Fatalf("%s has %d, %v; want %d, %v", m.last.Short(), got.N, ok, want.N, has)
 	}
 }
 
@@ -68,6 +84,7 @@ func (m *undoModel) playAtomically(t *rapid.T, depth int) {
 	if result != nil {
 		m.want = before
 	}
+	m.checkLast(t)
 }
 
 func (m *undoModel) playWhileIterating(t *rapid.T, depth int) {
@@ -102,10 +119,17 @@ func TestUndoAgreesWithCopies(t *testing.T) {
 				t.Fatal(err, readErr)
 			}
 		}
-		for range 4 {
-			m.playAtomically(t, 3)
-			check(t, m.rows, m.want)
+		play := func() {
+			for range 4 {
+				m.playAtomically(t, 3)
+				check(t, m.rows, m.want)
+				m.play(t, 0)
+			}
 		}
+		if rapid.Bool().Draw(t, "held") {
+			m.undo.Hold(play)
+		}
+		play()
 		for i, clone := range m.clones {
 			check(t, clone, m.saved[i])
 		}
@@ -169,4 +193,19 @@ func TestLookupsWithinUndoAllocateNothing(t *testing.T) {
 		}
 		return nil
 	})
+}
+
+func TestHoldEndsAllTracking(t *testing.T) {
+	rows, _ := fill(100)
+	var undo table.Undo
+	lookup := func() { rows.Has(idOf(7)) }
+	undo.Hold(func() {
+		_ = atomically(&undo, rows, func() error { return nil })
+		if allocs := testing.AllocsPerRun(10, lookup); allocs > 0 {
+			t.Errorf("a lookup between two calls allocates %v times", allocs)
+		}
+	})
+	if testing.AllocsPerRun(10, lookup) == 0 {
+		t.Error("lookups still share their memory, so they are not safe for concurrent use")
+	}
 }
