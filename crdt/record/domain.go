@@ -72,7 +72,7 @@ func (d Domain) Hash(parts ...[]byte) [32]byte {
 	for _, p := range parts {
 		h.Write(p)
 	}
-	return [32]byte(h.Sum(nil))
+	return [32]byte(h.Sum(make([]byte, 0, sha256.Size)))
 }
 
 func (d Domain) message(m []byte) []byte {

@@ -44,8 +44,9 @@ func (id ID) SortPrefix() uint64 { return binary.BigEndian.Uint64(id[:]) }
 // MarshalText implements [encoding.TextMarshaler].
 func (id ID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
 
-// MarshalBinary returns the raw bytes. Without it, the CBOR encoder would visit them one at a time.
-func (id ID) MarshalBinary() ([]byte, error) { return id[:], nil }
+// MarshalBinary returns the raw bytes. Without it, the CBOR encoder would visit them one at a time. The receiver is a
+// pointer so that they need no copy.
+func (id *ID) MarshalBinary() ([]byte, error) { return id[:], nil }
 
 // UnmarshalText implements [encoding.TextUnmarshaler].
 func (id *ID) UnmarshalText(b []byte) error {

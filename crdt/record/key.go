@@ -32,10 +32,10 @@ func (k Key) SortPrefix() uint64 { return ID(k).SortPrefix() }
 func (k Key) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
 // MarshalBinary returns the raw bytes, like [ID.MarshalBinary].
-func (k Key) MarshalBinary() ([]byte, error) { return k[:], nil }
+func (k *Key) MarshalBinary() ([]byte, error) { return k[:], nil }
 
 // MarshalBinary returns the raw bytes, like [ID.MarshalBinary].
-func (s Sig) MarshalBinary() ([]byte, error) { return s[:], nil }
+func (s *Sig) MarshalBinary() ([]byte, error) { return s[:], nil }
 
 // UnmarshalText implements [encoding.TextUnmarshaler].
 func (k *Key) UnmarshalText(b []byte) error {

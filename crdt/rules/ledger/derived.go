@@ -30,7 +30,13 @@ type Derived struct {
 
 // DerivedID returns the ID of a payment or poll that the rules create. See [Derived].
 func DerivedID(cause record.ID, label string, party record.ID) record.ID {
-	return record.DomainDerived.Hash(record.Marshal([]any{cause, label, party}))
+	type origin struct {
+		_     struct{} `cbor:",toarray"`
+		Cause record.ID
+		Label string
+		Party record.ID
+	}
+	return record.DomainDerived.Hash(record.Marshal(&origin{Cause: cause, Label: label, Party: party}))
 }
 
 // PostDerived carries out a derived payment with [State.Post]. The payment's For is its cause. If

@@ -240,7 +240,13 @@ func (s *State) CountSpending(helper Member, owner, thing record.ID, cost reason
 }
 
 func (a Authorization) spendingKey(owner, thing record.ID, unit string) record.ID {
-	return record.DomainDerived.Hash(record.Marshal([]any{a.Act, a.Terms.Key(), owner, thing, unit}))
+	type spending struct {
+		_                         struct{} `cbor:",toarray"`
+		Act, Helper, Owner, Thing record.ID
+		Unit                      string
+	}
+	key := spending{Act: a.Act, Helper: a.Terms.Key(), Owner: owner, Thing: thing, Unit: unit}
+	return record.DomainDerived.Hash(record.Marshal(&key))
 }
 
 // ReturnUnspent gives each helper of an account back what thing has used beyond its cost, and reports whether any had.
