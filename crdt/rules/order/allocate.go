@@ -24,24 +24,25 @@ type Claim struct {
 	Member record.ID
 	Line
 	Quantity int64 // what the member gets
-	Weighed  bool  // whether a buyer recorded Quantity
 	Charge   int64 // what the portion costs; see [Tab] for what is taken from their account
-
-	Customer bool // whether Member is a sale, which then gets the charge in place of a tab
-
-	Collected bool  // whether its owner has the goods, so that the delivery no longer changes Quantity
-	Measured  int64 // the grams or millilitres by which pieces are billed, or 0
+	Measured int64 // the grams or millilitres by which pieces are billed, or 0
 
 	taken, supply int64 // see [collectedPortion]
 	excess        int64 // its part of [Lot.Excess]
-	onlyMeasured  bool  // whether Quantity was recorded by a measurement, and not by a hand-out
+	place         uint64
 
-	place            uint64
-	cancelled        bool  // the remaining fields are a customer's
-	yields           bool  // whether it is cancelled and takes no part in sharing the delivery
-	unordered        bool  // see [customer]
-	asked, seenPrice int64 // their count before it was rounded up to a step, and the most that they pay for Per
-	billed           bool  // whether they pay exactly that, because they have collected the goods at it
+	asked     int64 // a customer's count before it was rounded up to a step
+	seenPrice int64 // the most that a customer pays for Per
+
+	Weighed      bool // whether a buyer recorded Quantity
+	Collected    bool // whether its owner has the goods, so that the delivery no longer changes Quantity
+	onlyMeasured bool // whether Quantity was recorded by a measurement, and not by a hand-out
+
+	Customer  bool // whether Member is a sale, which then gets the charge in place of a tab
+	cancelled bool // the remaining fields are a customer's
+	yields    bool // whether it is cancelled and takes no part in sharing the delivery
+	unordered bool // see [customer]
+	billed    bool // whether they pay exactly seenPrice, because they have collected the goods at it
 }
 
 // Lot is one article of an order with the claims on it.
@@ -116,11 +117,10 @@ func (s *State) makeRoomForClaims(o Order, lots []Lot) {
 // Demand is like [State.Allocate], but leaves out the quantities and charges of the claims, which
 // take most of the time.
 func (s *State) Demand(o Order) Allocation {
-	listed := s.Articles(o)
-	out := Allocation{Lots: make([]Lot, len(listed))}
-	for i, l := range listed {
-		out.Lots[i] = Lot{Article: l.Article, Number: uint32(i), ListNet: l.Article.Net,
-			Price: l.Article.Price(o.Markup)}
+	out := Allocation{Lots: make([]Lot, 0, o.Articles)}
+	for number, l := range s.listedIn(o) {
+		lot := Lot{Article: l.Article, Number: number, ListNet: l.Article.Net, Price: l.Article.Price(o.Markup)}
+		out.Lots = append(out.Lots, lot)
 	}
 	s.makeRoomForClaims(o, out.Lots)
 	for who, b := range Within(s.Baskets, o.ID) {
@@ -128,35 +128,38 @@ func (s *State) Demand(o Order) Allocation {
 		taken, collected := lookup(s.collections, Key{In: o.ID, Of: who})
 		measured, _ := lookup(s.measured, Key{In: o.ID, Of: who})
 		for _, line := range b.Lines {
+			lot := &out.Lots[line.Article]
 			c := Claim{Member: who, Line: line, place: b.Place}
 			if at, ok := b.findWeight(line.Article); ok {
 				c.Quantity, c.Weighed = b.Weights[at].Quantity, true
 			}
 			if isCustomer {
-				c = buyer.claim(c, s.ConsentsOf(o, who), listed[line.Article].Article)
+				c = buyer.claim(c, s.ConsentsOf(o, who), lot.Article)
 			}
 			if m := measured.of(line.Article); m.Actual > 0 && !c.cancelled {
-				c.Measured, c.excess, c.onlyMeasured = m.Actual, m.excess(listed[line.Article].Article), !m.HandedOut
-				out.Lots[line.Article].paidDeposit = s.DepositOf(o, listed[line.Article].Article)
+				c.Measured, c.excess, c.onlyMeasured = m.Actual, m.excess(lot.Article), !m.HandedOut
+				lot.paidDeposit = s.DepositOf(o, lot.Article)
 			}
 			if collected {
 				c = taken.claim(c)
 			}
-			out.Lots[line.Article].add(c)
+			lot.add(c)
 		}
 	}
 	for _, w := range s.weighingsOf(o.ID) {
 		out.Lots[w.Article].weighing = w
 	}
-	for i := range out.Lots {
-		lot, m := &out.Lots[i], s.markOf(o, uint32(i))
+	for number, l := range s.listedIn(o) {
+		lot, m := &out.Lots[number], s.markOf(o, number)
 		p, _ := lookup(s.promises, articleKey{Order: o.ID, Number: lot.Number})
 		lot.Promised = p.Kept
 		if m.Withdrawn {
 			p.Bought = 0
 		}
 		lot.Limit = s.limitOf(o, lot.Number, lot.Article)
-		if lot.Withdrawn, lot.CasesSet = m.Withdrawn, m.CasesSet; !m.CasesSet {
+		lot.Withdrawn = m.Withdrawn
+		lot.CasesSet = m.CasesSet
+		if !m.CasesSet {
 			m.Cases = lot.casesAfterCancelling(p.Bought)
 			if lot.Limit > 0 {
 				m.Cases = min(m.Cases, lot.Limit/lot.Case)
@@ -164,7 +167,7 @@ func (s *State) Demand(o Order) Allocation {
 		}
 		lot.Ordered = m.Cases * lot.Case
 		lot.Delivered = lot.Ordered
-		if l := listed[i]; l.Arrived {
+		if l.Arrived {
 			lot.Delivered, lot.Net = l.Quantity, l.Net
 			lot.Price = lot.Article.Price(o.Markup)
 		}

@@ -222,7 +222,8 @@ func (x act) saveLines(b LinesBody) error {
 		remove(x.suspended, key)
 	}
 	lines, signed = withRoom(lines, len(b.Lines)), withRoom(signed, len(b.Lines))
-	var touched, lost []string
+	touched := make([]string, 0, len(b.Lines))
+	var lost []string
 	for _, l := range b.Lines {
 		touched = append(touched, CodeKey(l.Code))
 		offer, ok := x.FindOffer(o, l.Code)

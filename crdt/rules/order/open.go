@@ -202,8 +202,8 @@ func (s *State) finish(o Order, status Status) {
 	for who := range Within(s.Missed, o.ID) {
 		s.Missed.Delete(Key{In: o.ID, Of: who})
 	}
-	for i, l := range s.Articles(o) {
-		key := articleKey{Order: o.ID, Number: uint32(i)}
+	for number, l := range s.listedIn(o) {
+		key := articleKey{Order: o.ID, Number: number}
 		s.articles.Delete(key)
 		if s.correctable(o) {
 			s.codes.Delete(codeKeyOf(o.ID, l.Article.Code))

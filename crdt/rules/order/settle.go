@@ -61,7 +61,7 @@ func decodeRow[T any](b []byte) (all []T) {
 }
 
 // encodeRow encodes a row without spare capacity, because it is kept permanently.
-func encodeRow(v any) []byte { return slices.Clone(record.Marshal(v)) }
+func encodeRow(v any) []byte { return record.Marshal(v) }
 
 // Sold returns the articles of a settled order, sorted by number.
 func (s *State) Sold(order record.ID) []Sold {
@@ -109,11 +109,20 @@ func (s *State) Receipts(order record.ID) iter.Seq2[record.ID, []Item] {
 // Receipts returns the receipts that settling would produce, by member.
 func (a Allocation) Receipts() map[record.ID][]Item {
 	all := make(map[record.ID][]Item, len(a.Tabs))
+	lines := 0
+	for i := range a.Lots {
+		lines += len(a.Lots[i].Claims)
+	}
+	usual := lines/max(len(a.Tabs), 1) + 1
 	add := func(article uint32, claims []Claim) {
 		for i := range claims {
 			if c := &claims[i]; !c.Customer {
 				item := Item{Article: article, Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
-				all[c.Member] = append(all[c.Member], item)
+				items := all[c.Member]
+				if items == nil {
+					items = make([]Item, 0, usual)
+				}
+				all[c.Member] = append(items, item)
 			}
 		}
 	}
@@ -126,8 +135,10 @@ func (a Allocation) Receipts() map[record.ID][]Item {
 }
 
 // Sold returns the articles that settling would keep.
-func (a Allocation) Sold() (all []Sold) {
-	for _, l := range a.Lots {
+func (a Allocation) Sold() []Sold {
+	all := make([]Sold, 0, len(a.Lots))
+	for i := range a.Lots {
+		l := &a.Lots[i]
 		if len(l.Claims)+len(l.Dropped) > 0 || l.Delivered > 0 {
 			all = append(all, Sold{Number: l.Number, Code: l.Code, Name: l.Name, Measure: l.Measure, Net: l.Net,
 				Deposit: l.Deposit, Tax: l.Tax, Per: l.Per, Case: l.Case, Ordered: l.Ordered, Delivered: l.Delivered,

@@ -212,13 +212,21 @@ func (o Order) link() table.Link { return table.Link{Rank: o.Number, ID: o.ID} }
 // Articles returns the articles of an order that is in progress, by number.
 func (s *State) Articles(o Order) []Listed {
 	all := make([]Listed, 0, o.Articles)
-	for k, l := range s.articles.From(articleKey{Order: o.ID}) {
-		if k.Order != o.ID {
-			break
-		}
+	for _, l := range s.listedIn(o) {
 		all = append(all, l)
 	}
 	return all
+}
+
+// listedIn iterates over the articles of an order in progress, with their numbers.
+func (s *State) listedIn(o Order) iter.Seq2[uint32, Listed] {
+	return func(yield func(uint32, Listed) bool) {
+		for k, l := range s.articles.From(articleKey{Order: o.ID}) {
+			if k.Order != o.ID || !yield(k.Number, l) {
+				return
+			}
+		}
+	}
 }
 
 func (s *State) article(o Order, number uint32) (Listed, error) {
