@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/client"
-	"coop/crdt/rules/member"
 )
 
 // dueRejectedTexts returns the acts with which a device erases the texts that it wrote for a booked job, if the act
@@ -33,10 +32,10 @@ func (c *Coop) dueRejectedTexts(device record.Key) (due []Automatic) {
 func (c *Coop) unusedJobTexts(device record.Key) (unused []record.ID) {
 	for _, purpose := range []string{client.PlannerRole, client.WorkerRole} {
 		for doc := range c.contents.sealedUnder(sealedAbout+purpose, c.h.Coop()) {
-			if _, current := c.layer.Clients.JobOfText(doc); current || c.layer.Erasures.Has(doc) {
+			if c.h.At(c.find(doc)).Device != device {
 				continue
 			}
-			if c.h.At(c.find(doc)).Device == device {
+			if _, current := c.layer.Clients.JobOfText(doc); !current && !c.layer.Erasures.Has(doc) {
 				unused = append(unused, doc)
 			}
 		}
@@ -47,11 +46,9 @@ func (c *Coop) unusedJobTexts(device record.Key) (unused []record.ID) {
 // textsNamedBy returns the texts in an act that books a job or changes a visit. It ignores a malformed body.
 func textsNamedBy(r *record.Record) []record.ID {
 	if r.Kind == client.KindBook {
-		var b client.BookBody
-		_ = record.UnmarshalFields(r.Body, &b, member.Rules)
+		b := fieldsBody[client.BookBody](r)
 		return []record.ID{b.Customer, b.Notes}
 	}
-	var b client.VisitBody
-	_ = record.UnmarshalFields(r.Body, &b, member.Rules)
+	b := fieldsBody[client.VisitBody](r)
 	return []record.ID{b.Customer, b.Notes}
 }
