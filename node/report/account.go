@@ -131,7 +131,7 @@ func accountsIn(a *coop.Acts, unit string) iter.Seq[account] {
 // during returns the account's sums for one period, by position in the log. It reads entries only for the open one.
 func (x account) during(a *coop.Acts, n period.PeriodNumber) account {
 	closed := a.Books.Closed()
-	f, used := a.Books.Figures.Get(period.FiguresKey{Period: min(n, closed), Account: x.AccountKey})
+	f, used := a.Books.FiguresIn(a.Ledger, min(n, closed), x.AccountKey)
 	if n <= closed {
 		runs := []run{{f.FirstEntry, f.EndEntry}}
 		return account{x.AccountKey, x.class, f.Opening, f.Closing, runs, f.Out, 0, 0, 0, 0, nil}

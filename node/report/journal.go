@@ -149,7 +149,7 @@ func (e Export) bookings() []booking {
 		}
 		for at.Number >= periodEnd && number <= s.Books.Closed() {
 			number++
-			f, _ := s.Books.Figures.Get(period.FiguresKey{Period: number, Account: account})
+			f, _ := s.Books.FiguresIn(s.Ledger, number, account)
 			periodEnd = f.EndEntry
 		}
 		if entry.Change < 0 {

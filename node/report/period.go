@@ -46,7 +46,7 @@ func (s Span) divider(a *coop.Acts) func(account) []account {
 	return func(x account) []account {
 		for i := range cuts {
 			n := s.First - 1 + period.PeriodNumber(i)
-			f, _ := a.Books.Figures.Get(period.FiguresKey{Period: n, Account: x.AccountKey})
+			f, _ := a.Books.FiguresIn(a.Ledger, n, x.AccountKey)
 			cuts[i].entry = f.EndEntry
 			if n > a.Books.Closed() {
 				cuts[i].entry = math.MaxUint64

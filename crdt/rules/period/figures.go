@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
+	"coop/crdt/table"
 )
 
 // FiguresKey identifies one account in one period.
@@ -43,9 +44,38 @@ func (e Env) Running(k ledger.AccountKey) Figures {
 	return f
 }
 
+// FiguresIn returns an account's figures for a closed period. The result is false if it had never been used by then.
+//
+// There is no limit to the number of booked jobs, so a period stores no figures for one that was settled before it.
+// They follow from the last that were stored.
+func (s *State) FiguresIn(l *ledger.State, n PeriodNumber, k ledger.AccountKey) (Figures, bool) {
+	f, ok := s.Figures.Get(FiguresKey{Period: n, Account: k})
+	if ok || !l.IsJobAccount(k.Owner) {
+		return f, ok
+	}
+	for link := range table.LinkedBackward(s.jobPeriods, k.Owner) {
+		stored := PeriodNumber(link.Rank)
+		if stored > n {
+			continue
+		}
+		if last, ok := s.Figures.Get(FiguresKey{Period: stored, Account: k}); ok {
+			return Figures{FirstEntry: last.EndEntry, EndEntry: last.EndEntry}, true
+		}
+	}
+	return Figures{}, false
+}
+
+func (e Env) putFigures(k FiguresKey, f Figures) {
+	f.oldest = 0
+	e.Books.Figures.Put(k, f)
+	if e.Ledger.IsJobAccount(k.Account.Owner) {
+		e.Books.jobPeriods.Put(table.Link{Under: k.Account.Owner, Rank: int64(k.Period)}, true)
+	}
+}
+
 // opening returns an account's figures for the open period, before any of its entries.
 func (e Env) opening(k ledger.AccountKey) Figures {
-	last, ok := e.Books.Figures.Get(FiguresKey{Period: e.Books.Closed(), Account: k})
+	last, ok := e.Books.FiguresIn(e.Ledger, e.Books.Closed(), k)
 	opening := last.Closing
 	if !ok {
 		opening = e.foundingBalance(k)

@@ -136,13 +136,18 @@ func (e Env) closeIfEnded(offset int64) {
 	}
 }
 
-// close charges the periodic levies, redeems shares, and stores every account's figures. end is in Unix milliseconds.
+// close charges the periodic levies, redeems shares, and stores the accounts' figures. end is in Unix milliseconds.
 func (e Env) close(p Period, end int64) {
 	figures := map[ledger.AccountKey]*Figures{}
 	update := func() {
-		for k := range e.Ledger.Accounts.All() {
-			if figures[k] == nil {
-				figures[k] = new(e.opening(k))
+		for k, a := range e.Ledger.Accounts.All() {
+			if figures[k] != nil {
+				continue
+			}
+			f := e.opening(k)
+			isIdleJob := a.Balance == 0 && a.Entries == f.EndEntry && e.Ledger.IsJobAccount(k.Owner)
+			if !isIdleJob {
+				figures[k] = new(f)
 			}
 		}
 		e.addEntries(figures)
@@ -155,10 +160,10 @@ func (e Env) close(p Period, end int64) {
 	e.redeemShares(p)
 	update()
 	for k, a := range e.Ledger.Accounts.All() {
-		f := *figures[k]
-		f.oldest = 0
-		if a.Entries > 0 || a.Balance != 0 {
-			e.Books.Figures.Put(FiguresKey{Period: p.Number, Account: k}, f)
+		var f Figures
+		if figures[k] != nil && (a.Entries > 0 || a.Balance != 0) {
+			f = *figures[k]
+			e.putFigures(FiguresKey{Period: p.Number, Account: k}, f)
 		}
 		e.Ledger.SetReceipts(k, f.Received)
 	}
@@ -167,7 +172,7 @@ func (e Env) close(p Period, end int64) {
 }
 
 // FiguresOf iterates over the accounts of a closed period, sorted by unit and owner. It leaves out accounts
-// that had never been used by then.
+// that had never been used by then, and those of jobs that were settled before it.
 func (s *State) FiguresOf(n PeriodNumber) iter.Seq2[ledger.AccountKey, Figures] {
 	return func(yield func(ledger.AccountKey, Figures) bool) {
 		for k, f := range s.Figures.From(FiguresKey{Period: n}) {

@@ -62,6 +62,8 @@ type State struct {
 
 	returnedDues table.Table[record.ID, []returnedDues] // by departed member; see [Env.ChargeDuesAgain]
 
+	jobPeriods table.Index // under each booked job's account, ranked by the periods that store its figures
+
 	ends    table.Table[endKey, member.Closers]
 	carried table.Table[record.ID, record.ID] // the payments of opening balances, by their parties
 }
@@ -75,6 +77,9 @@ func (s *State) Tables() []table.Any {
 		table.Of(&s.carried),
 	}
 }
+
+// JobTables is like [State.Tables], for the table that booked jobs added.
+func (s *State) JobTables() []table.Any { return []table.Any{table.Of(&s.jobPeriods)} }
 
 // Env is the state on which the rules of this package work. A method that fails may have changed it in
 // part, so the caller must restore it.
