@@ -43,20 +43,19 @@ func (a *Acts) NotesEnd(b client.BookedJob) time.Time {
 }
 
 // CustomerEnd returns when the customer's details of a booked job are erased. The result is false until the job is
-// settled or cancelled. A client's account does not show which job is paid, so there the invoice's due date counts.
+// billed or cancelled, and while its own account has a balance. A client's account does not show which job is paid, so
+// there the invoice's due date counts.
 func (a *Acts) CustomerEnd(b client.BookedJob) (end time.Time, ok bool) {
 	since := b.Changed
-	switch {
-	case !b.IsBilled():
-		ok = a.Clients.OnlyVisit(b.ID).Cancelled
-	case b.Client != record.ID{}:
+	ok = b.IsBilled() || a.Clients.OnlyVisit(b.ID).Cancelled
+	if b.IsBilled() && b.Client != (record.ID{}) {
 		bill, _ := a.Invoices.Bills.Get(b.Bill)
 		since = max(since, bill.Due.Time().UnixMilli())
-		ok = true
-	default:
-		var paid int64
-		paid, ok = a.Ledger.JobSettled(b.ID)
+	}
+	if a.Ledger.IsJobAccount(b.ID) { // also after its invoice was cancelled, because a refund may be due
+		paid, settled := a.Ledger.JobSettled(b.ID)
 		since = max(since, paid)
+		ok = ok && settled
 	}
 	return keptUntil(since), ok
 }

@@ -379,6 +379,30 @@ func TestPlannersDevicesForgetTextsInTime(t *testing.T) {
 	equal(t, "those of an unbilled job are erased", m.erased(unbilled.Customer), false)
 }
 
+func TestCustomerIsKeptUntilTheRefund(t *testing.T) {
+	m := newCouriers(t)
+	b := m.booking(1)
+	b.Customer = m.text(m.bo)
+	job := m.book(b)
+	bill := m.do(m.ana, invoice.KindIssue, m.billing(job, 18_00, job))
+	m.pays(job, 18_00)
+	m.do(m.bo, client.KindVisit, client.VisitBody{Job: job, Date: jobDay, SetCancelled: true, Cancelled: true})
+	credit := m.billing(job, -18_00)
+	credit.Bill.Corrects = bill
+	credit.Bill.Frees = true
+	m.do(m.ana, invoice.KindIssue, credit)
+	equal(t, "what the customer is owed", m.euros(job), 18_00)
+	equal(t, "billed", m.job(job).IsBilled(), false)
+
+	m.forgetOn(m.bo, "2024-12-01")
+	equal(t, "erased before the refund", m.erased(b.Customer), false)
+	m.pays(job, -18_00)
+	m.forgetOn(m.bo, "2024-12-31")
+	equal(t, "erased on the 30th day after it", m.erased(b.Customer), false)
+	m.forgetOn(m.bo, "2025-01-01")
+	equal(t, "erased 30 days after it", m.erased(b.Customer), true)
+}
+
 func TestPendingMoveKeepsAJobsNotes(t *testing.T) {
 	m := newCouriers(t)
 	b := m.booking(1)
