@@ -208,6 +208,38 @@ func TestSponsorCannotVetoAnAdmission(t *testing.T) {
 	}
 }
 
+func TestSponsorCannotVetoAnExpulsion(t *testing.T) {
+	for _, when := range []string{"before the vote", "during it"} {
+		m := newMill(t, member.Rules)
+		m.requireAgreement()
+		gil := m.ana.join("Gil")
+		m.decide(promotion(gil))
+		expulsion := proposal.Effect{Kind: proposal.EffectExpel, Member: gil.id()}
+		if when == "before the vote" {
+			m.do(m.ana, member.KindDismiss, dismissing(gil))
+		}
+		equal(t, "opening it, dismissed "+when, m.triesToOpen(m.ana, expulsion), "")
+		id := m.ana.open(expulsion)
+		if when == "during it" {
+			m.do(m.ana, member.KindDismiss, dismissing(gil))
+		}
+		request := m.returns(gil)
+		m.ana.act(member.KindIntroduce, request.Encode())
+		for _, d := range m.all[1:4] {
+			d.pull(m.ana).vote(id, proposal.Yes)
+		}
+		m.settle()
+		noneFailed(t, m.ana.proposal(id))
+		people := m.ana.c.People()
+		equal(t, "his status, dismissed "+when, m.entryOf(gil).Status, member.StatusExpelled)
+		equal(t, "whether he is chosen", people.IsChosen(request), false)
+		equal(t, "whether a vote could choose him", people.MayYetJoin(gil.id()), false)
+		equal(t, "forwarded requests", people.Carried.Len(), 0)
+		m.ana.refusedWith("member/expelled", member.KindAdmit, member.Admit(request, m.ana.key))
+		m.ana.everywhere()
+	}
+}
+
 func TestFloodOfRequestsDropsNoChoice(t *testing.T) {
 	m := newMill(t, member.Rules)
 	fay, gil := m.applies("Fay"), m.applies("Gil")

@@ -272,6 +272,13 @@ func TestGuestIsDismissedAfterAFailedVote(t *testing.T) {
 	if got := ana.statusOf(request); got != member.StatusLeft {
 		t.Errorf("Gus is %s", got)
 	}
+
+	expulsion := ana.proposal(ana.mustRun(decide.OpenProposal{Title: "Gus", Effects: []string{"expel:Gus"}}))
+	ana.answers(expulsion, "yes")
+	bo.answers(expulsion, "yes")
+	if got := ana.statusOf(request); got != member.StatusExpelled {
+		t.Errorf("after a vote on his expulsion, Gus is %s", got)
+	}
 }
 
 func TestFormerMemberIsVotedOnBeforeReturning(t *testing.T) {

@@ -137,3 +137,15 @@ func (s *State) Dismiss(by Member, r *record.Record) (left record.ID, err error)
 	}
 	return guest.ID, nil
 }
+
+// expelDismissed expels a former guest. A sponsor could otherwise veto their expulsion by dismissing them, and later
+// admit them again with their choice intact.
+func (s *State) expelDismissed(id record.ID) {
+	if s.Lenient {
+		return
+	}
+	m, _ := s.Members.Get(id)
+	s.Dismissed.Delete(id)
+	s.Carried.Delete(MemberID(s.Coop, m.Root))
+	s.remove(m, StatusExpelled)
+}

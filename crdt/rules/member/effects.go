@@ -46,8 +46,12 @@ func (s *State) MakeArchive(id record.ID) error {
 //
 // A teller must first be replaced by a decision. A full member, even one who was a guest when the
 // proposal opened, can be expelled only if there were at least [MinRemain] deciders and that many
-// other voters remain.
+// other voters remain. A guest who was dismissed can still be expelled.
 func (s *State) Expel(id record.ID, deciders int) error {
+	if s.Dismissed.Has(id) {
+		s.expelDismissed(id)
+		return nil
+	}
 	m, err := s.currentMember(id)
 	if err != nil {
 		return err
