@@ -1,6 +1,7 @@
 package coop_test
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -38,14 +39,61 @@ func TestDepartureReturnsLaterDuesOnce(t *testing.T) {
 	m := duesMill(t, member.Rules, 3)
 	books := m.ana.c.State().BooksEnv()
 	again := books.DuesCorrection(books.DuesSince(m.eli.id(), 0)[2])
-	noneFailed(t, m.decideSlowly(diedOn(proposal.EffectDeparted, m.eli, 2027, time.February, 28), m.ana, m.bo))
-	equal(t, "after a death on the last day of February", m.euros(m.eli.id()), -500)
+	noneFailed(t, m.decideSlowly(diedOn(proposal.EffectDeparted, m.eli, 2027, time.February, 27), m.ana, m.bo))
+	equal(t, "after a death in February", m.euros(m.eli.id()), -500)
 	m.effectFails(proposal.NewEffect(proposal.EffectAdjust, again), "reversal/too-much")
 
 	ending := diedOn(proposal.EffectEndMembership, m.eli, 2027, time.February, 1)
 	noneFailed(t, m.decideSlowly(ending, m.ana, m.bo, m.cy))
 	equal(t, "after the second vote", m.euros(m.eli.id()), -500)
 	equal(t, "the treasury", m.euros(m.id), 4*1500+500)
+}
+
+func TestResignationAtTheEndOfAPeriodOwesItsDues(t *testing.T) {
+	for _, closed := range []int{1, 3} {
+		m := duesMill(t, member.Rules, closed)
+		m.setDay("2027-04-10")
+		ending := diedOn(proposal.EffectEndMembership, m.eli, 2027, time.February, 28)
+		ending.Name = member.ChangeResigned
+		noneFailed(t, m.decideSlowly(ending, m.ana, m.bo, m.cy))
+		m.all = m.all[:4]
+		for range 3 - closed {
+			m.closeOpenPeriod()
+		}
+		equal(t, fmt.Sprint("two months' dues, with closed periods: ", closed), m.euros(m.eli.id()), -1000)
+	}
+}
+
+func TestLaterDayOfDepartureChargesEarlierDuesAgain(t *testing.T) {
+	m := duesMill(t, member.Rules, 4)
+	noneFailed(t, m.decideSlowly(diedOn(proposal.EffectDeparted, m.eli, 2027, time.January, 5), m.ana, m.bo))
+	equal(t, "with a wrong day", m.euros(m.eli.id()), 0)
+	corrected := diedOn(proposal.EffectDeparted, m.eli, 2027, time.February, 5)
+	corrected.Name = member.ChangeResigned
+	noneFailed(t, m.decideSlowly(corrected, m.ana, m.bo))
+	equal(t, "with a day in February", m.euros(m.eli.id()), -500)
+	m.force(m.eli, member.KindStay, nil)
+	equal(t, "once he has answered", m.euros(m.eli.id()), -2000)
+
+	noneFailed(t, m.decideSlowly(diedOn(proposal.EffectDeparted, m.eli, 2027, time.January, 5), m.ana, m.bo))
+	noneFailed(t, m.decideSlowly(diedOn(proposal.EffectEndMembership, m.eli, 2027, time.March, 5), m.ana, m.bo, m.cy))
+	equal(t, "after a second vote with a day in March", m.euros(m.eli.id()), -1000)
+}
+
+func TestSecondVoteKeepsTheDayOfADeparture(t *testing.T) {
+	for _, repeatsDay := range []bool{true, false} {
+		m := duesMill(t, member.Rules, 3)
+		first := diedOn(proposal.EffectDeparted, m.eli, 2027, time.February, 5)
+		noneFailed(t, m.decideSlowly(first, m.ana, m.bo))
+		m.setDay("2028-06-01")
+		second := died(proposal.EffectEndMembership, m.eli)
+		if repeatsDay {
+			second.Amount = first.Amount
+		}
+		noneFailed(t, m.decideSlowly(second, m.ana, m.bo, m.cy))
+		equal(t, "the day, more than a year later", m.ana.c.People().DepartureDay(m.eli.id()), first.Amount)
+		equal(t, "the dues", m.euros(m.eli.id()), -500)
+	}
 }
 
 func TestUndoneDepartureChargesTheReturnedDuesAgain(t *testing.T) {

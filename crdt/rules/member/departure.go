@@ -131,7 +131,6 @@ func (s *State) EndMembership(id record.ID, day int64, deciders int, since uint6
 	if err := cmp.Or(err, checkSilent(m, since)); err != nil {
 		return err
 	}
-	day = cmp.Or(day, s.DepartureDay(id))
 	s.remove(m, StatusLeft)
 	if s.Has(DatedDepartures) && !s.Lenient {
 		s.departures.Put(id, Departure{Decision: s.decision, Day: day})

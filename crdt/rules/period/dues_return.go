@@ -1,6 +1,7 @@
 package period
 
 import (
+	"math"
 	"slices"
 
 	"coop/crdt/record"
@@ -35,8 +36,11 @@ func (e Env) unreturned(p ledger.Payment) int64 {
 	return left
 }
 
-// endsAfter reports whether p ends after a day has begun.
-func (p Period) endsAfter(day int64) bool { return ledger.DayAt(p.Until.Start().UnixMilli()) > day }
+// lastDay returns the last day of p.
+func (p Period) lastDay() int64 { return ledger.DayAt(p.Until.Start().UnixMilli() - 1) }
+
+// endsAfter reports whether p ends on a later day. Someone who resigns as of its last day was a member for all of it.
+func (p Period) endsAfter(day int64) bool { return p.lastDay() > day }
 
 // DuesSince returns the payments that charged a person's dues for the periods that ended after a day, oldest period
 // first. It leaves out those that were returned in full.
@@ -66,12 +70,13 @@ func (e Env) DuesCorrection(charge ledger.Payment) AdjustBody {
 }
 
 // ReturnDues returns the dues that a person was charged for the periods that ended after their departure, if it has a
-// day.
+// day. If that day replaces an earlier one, it charges the periods between them again.
 func (e Env) ReturnDues(person record.ID) {
 	day := e.People.DepartureDay(person)
 	if day == 0 {
 		return
 	}
+	e.chargeAgainThrough(person, day)
 	m, _ := e.People.Members.Get(person)
 	for _, charge := range e.DuesSince(person, day) {
 		// A fund that takes no more entries keeps the dues, and a chart without that category leaves them without one.
@@ -87,16 +92,37 @@ func (e Env) ReturnDues(person record.ID) {
 
 // ChargeDuesAgain takes back what [Env.ReturnDues] gave a member whose departure is undone. An ordinary vote can record
 // a departure, and must not thereby give anyone a year without dues.
-func (e Env) ChargeDuesAgain(person record.ID) {
+func (e Env) ChargeDuesAgain(person record.ID) { e.chargeAgainThrough(person, math.MaxInt64) }
+
+// chargeAgainThrough takes back what [Env.ReturnDues] gave a person for the periods that do not end after a day.
+func (e Env) chargeAgainThrough(person record.ID, day int64) {
 	all, _ := e.Books.returnedDues.Get(person)
+	var kept []returnedDues
 	for _, returned := range all {
 		charge, _ := e.Ledger.Payments.Get(returned.Charge)
+		if e.periodOf(charge).endsAfter(day) {
+			kept = append(kept, returned)
+			continue
+		}
 		b := e.DuesCorrection(charge)
 		b.From, b.To = b.To, b.From
 		b.Amount = returned.Amount
 		_ = e.Adjust(b) // as in ReturnDues
 	}
 	e.ForgetReturnedDues(person)
+	if len(kept) > 0 {
+		e.Books.returnedDues.Put(person, kept)
+	}
+}
+
+// periodOf returns the period whose closing made a charge.
+func (e Env) periodOf(charge ledger.Payment) Period {
+	for _, p := range e.Books.Periods.All() {
+		if p.ID == charge.For {
+			return p
+		}
+	}
+	return Period{}
 }
 
 // ForgetReturnedDues makes the return of a person's dues final.

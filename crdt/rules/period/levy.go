@@ -201,7 +201,6 @@ func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]*Figures, end 
 			units[c.Unit] = true
 		}
 	}
-	lastDay := ledger.DayAt(p.Until.Start().UnixMilli() - 1)
 	for _, unit := range slices.Sorted(maps.Keys(units)) {
 		for id := range e.People.Members.All() {
 			k := ledger.AccountKey{Unit: unit, Owner: id}
@@ -215,7 +214,7 @@ func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]*Figures, end 
 					e.returnTurnoverLevy(p, id, a.Levy, -figures[k].Received)
 				}
 			}
-			e.Ledger.NoteLevied(e.People, k, lastDay, before-e.Ledger.Account(k).Balance)
+			e.Ledger.NoteLevied(e.People, k, p.lastDay(), before-e.Ledger.Account(k).Balance)
 		}
 	}
 }

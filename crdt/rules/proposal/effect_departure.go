@@ -72,10 +72,11 @@ func checkDeparture(e Effect, rules int64) error {
 }
 
 // departureDay returns the day from which a departure counts, which is at most a year before its proposal. The author
-// can backdate that, but the teller who closed it waited at most [MaxDays].
+// can backdate that, but the teller who closed it waited at most [MaxDays]. A day that is recorded already stays,
+// however old it is, unless e states another.
 func (on Subjects) departureDay(p Proposal, e Effect) int64 {
-	if e.Amount == 0 {
-		return 0
+	if recorded := on.People.DepartureDay(e.Member); e.Amount == 0 || e.Amount == recorded {
+		return recorded
 	}
 	opened := max(ledger.DayAt(p.Opened), ledger.DayAt(on.Time)-MaxDays)
 	return max(e.Amount, opened-member.MaxDepartureDays)

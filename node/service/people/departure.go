@@ -35,7 +35,7 @@ func DayOfChange(s *coop.State, c member.Change, before bank.Day) bank.Day {
 	switch {
 	case !ok || c.Status == member.StatusMember:
 		return 0
-	case e.Amount != 0:
+	case e.Amount != 0 && bank.Day(e.Amount) != before:
 		return max(bank.Day(e.Amount), opened-member.MaxDepartureDays)
 	}
 	return cmp.Or(before, opened)

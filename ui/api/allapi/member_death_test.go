@@ -67,7 +67,8 @@ func (m mourners) carryEffects(effects ...string) {
 // chargeDuesOnce starts dues of 6.00 and closes the first period.
 func (m mourners) chargeDuesOnce() {
 	m.carryEffects("levy:Dues,dues,6 euro")
-	m.carry(books.ProposePeriods{Title: "Periods", First: m.ana.See().Today().String()[:7], Months: 1})
+	const months = 2 // so that today is never the period's last day
+	m.carry(books.ProposePeriods{Title: "Periods", First: m.ana.See().Today().String()[:7], Months: months})
 	m.chargeDues()
 	m.sync()
 }

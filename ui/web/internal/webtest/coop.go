@@ -147,7 +147,8 @@ func DuesAfterDeath(t *testing.T) (ana *nodetest.House) {
 	_, ana, others := nodetest.OnRules(t, 8, "Bo", "Eli")
 	bo, eli := others[0], others[1]
 	nodetest.Decide([]string{"levy:Dues,dues,6 euro"}, ana, bo)
-	ana.Does(books.ProposePeriods{Title: "Periods", First: ana.See().Today().String()[:7], Months: 1})
+	const months = 2 // so that today is never the period's last day
+	ana.Does(books.ProposePeriods{Title: "Periods", First: ana.See().Today().String()[:7], Months: months})
 	PassOpen("", ana, bo)
 	eli.Close()
 	ana.Does(people.RecordDeparture{Who: "Eli", Cause: "died"})
