@@ -10,27 +10,36 @@ import (
 	"coop/node/view"
 )
 
-// Applying a history makes much garbage, so a start without a cache trades some memory for fewer collections. A short
-// history gains nothing, and a very long one has no memory to spare.
+// Applying a history makes much garbage, so a replay trades about 100 MB of memory for fewer collections. The state
+// grows with the records, so a longer history gets a lower percentage. A short one gains nothing.
 const (
-	replayGCPercent = 160
-	minReplayed     = 5_000 // records
-	maxReplayed     = 100_000
+	minReplayed     = 5_000     // records
+	extraGCPercents = 3_000_000 // divided by the number of records
 )
 
 // gcPercent is held by whoever changes that setting.
 var gcPercent sync.Mutex
 
+// Replay runs work that applies about that many records, with fewer garbage collections than usual.
+func Replay(records int, work func()) {
+	if records >= minReplayed && os.Getenv("GOGC") == "" && gcPercent.TryLock() {
+		defer gcPercent.Unlock()
+		defer debug.SetGCPercent(debug.SetGCPercent(100 + extraGCPercents/records))
+	}
+	work()
+}
+
 // openNode is like [node.Open], but is faster if the node has to apply all its records again.
-func openNode(cfg node.Config) (*node.Node, error) {
-	if n := cfg.Store.Count(); n < minReplayed || n > maxReplayed || os.Getenv("GOGC") != "" || !gcPercent.TryLock() {
+func openNode(cfg node.Config) (n *node.Node, err error) {
+	records := cfg.Store.Count()
+	if records < minReplayed {
 		return node.Open(cfg)
 	}
-	defer gcPercent.Unlock()
-	defer debug.SetGCPercent(debug.SetGCPercent(replayGCPercent))
-	n, err := node.Open(cfg)
-	if err == nil { // the first read waits for the records, and later ones report any failure
-		_ = n.Read(context.Background(), func(*view.View) {})
-	}
+	Replay(records, func() {
+		n, err = node.Open(cfg)
+		if err == nil { // the first read waits for the records, and later ones report any failure
+			_ = n.Read(context.Background(), func(*view.View) {})
+		}
+	})
 	return n, err
 }
