@@ -5,7 +5,7 @@ import "errors"
 // errLeavesLoop ends a read that must wait for [SlowWork.Run].
 var errLeavesLoop = errors.New("the read continues outside the event loop")
 
-// SlowWork lets one request compute long reports outside the node's event loop. The request reads with
+// SlowWork lets one request compute long reports without holding up the node's event loop. The request reads with
 // [Presenter.Slow] set, and reads again for as long as [SlowWork.Run] reports true. Its zero value is ready for use.
 type SlowWork struct {
 	due     func() // what the latest read has asked for, or nil
@@ -41,9 +41,37 @@ func OutsideLoop[T any](pr *Presenter, key any, compute func() T) (result T, err
 	if known, ok := w.results[key]; ok {
 		return known.(T), nil
 	}
+	w.due = func() { w.keep(key, compute()) }
+	return result, errLeavesLoop
+}
+
+// InSteps is for long work that needs the presenter or the history, and so cannot leave the event loop. It calls step
+// with the progress so far, at first the zero value, until that is done or fails. If the presenter has [SlowWork],
+// each read makes one step and then fails, so that the node can do other work in between. The last step thus sees the
+// same view as the rest of the response. The progress must not refer to the history. For key, see [OutsideLoop].
+func InSteps[T any](pr *Presenter, key any, step func(progress *T) (done bool, err error)) (progress T, err error) {
+	w := pr.Slow
+	if w != nil {
+		progress, _ = w.results[key].(T)
+	}
+	for {
+		done, err := step(&progress)
+		if w != nil {
+			w.keep(key, progress)
+		}
+		if done || err != nil {
+			return progress, err
+		}
+		if w != nil {
+			w.due = func() {}
+			return progress, errLeavesLoop
+		}
+	}
+}
+
+func (w *SlowWork) keep(key, result any) {
 	if w.results == nil {
 		w.results = map[any]any{}
 	}
-	w.due = func() { w.results[key] = compute() }
-	return result, errLeavesLoop
+	w.results[key] = result
 }

@@ -88,26 +88,24 @@ func getEvidence(pr *api.Presenter, q EvidenceRequest) (decideapi.EvidenceRespon
 }
 
 func getAuditFile(pr *api.Presenter, q EvidenceRequest) (decideapi.EvidenceResponse, error) {
-	about := decideapi.AboutLedger
-	if q.Decision == "" && q.Record == "" && !q.Ledger {
-		return decideapi.EvidenceResponse{Evidence: pr.Coop.Evidence(about)}, nil
-	}
-	var keep []record.ID
+	scope := coop.EvidenceScope{Subject: decideapi.AboutLedger, Excerpt: q.Ledger || q.Decision != "" || q.Record != ""}
 	if q.Decision != "" {
 		p, err := view.FindProposal(pr.State, q.Decision)
 		if err != nil {
 			return decideapi.EvidenceResponse{}, err
 		}
-		about = decideapi.AboutDecision + p.ID.String()
+		scope.Subject = decideapi.AboutDecision + p.ID.String()
 	}
 	if q.Record != "" {
 		id, err := pr.FindRecord(q.Record)
 		if err != nil {
 			return decideapi.EvidenceResponse{}, err
 		}
-		about, keep = decideapi.AboutRecord+id.String(), neededFor(pr, id)
+		scope.Subject = decideapi.AboutRecord + id.String()
+		scope.Keep = neededFor(pr, id)
 	}
-	return decideapi.EvidenceResponse{Evidence: pr.Coop.Excerpt(about, pr.Coop.History().Len(), keep...)}, nil
+	file, err := pr.AuditFile(scope, pr.Coop.History().Len())
+	return decideapi.EvidenceResponse{Evidence: file}, err
 }
 
 // neededFor returns a record and, if it is an edit, the document without which it would seem invalid.

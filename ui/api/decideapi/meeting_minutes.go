@@ -82,19 +82,18 @@ func getMeetingEvidence(pr *api.Presenter, q MeetingEvidenceRequest) (EvidenceRe
 	if q.Records < 0 || q.Records > held {
 		return EvidenceResponse{}, reason.New("meeting/records", held)
 	}
+	scope := auditScopeOfMeeting(pr, m)
 	if q.Whole {
-		return EvidenceResponse{pr.Coop.EvidenceUpTo(AboutRecord+m.ID.String(), cmp.Or(q.Records, held))}, nil
+		scope.Excerpt = false
 	}
-	return EvidenceResponse{evidenceOfMeeting(pr, m, cmp.Or(q.Records, held))}, nil
+	file, err := pr.AuditFile(scope, cmp.Or(q.Records, held))
+	return EvidenceResponse{file}, err
 }
 
-// evidenceOfMeeting returns the first n records, without erasable text. Its subject is the call. Under older
-// rules the text stays in, so that the file matches the hash on minutes that were printed under them.
-func evidenceOfMeeting(pr *api.Presenter, m meeting.Meeting, n int) []byte {
-	if !pr.State.People.Has(member.MeetingVotes) {
-		return pr.Coop.EvidenceUpTo(AboutRecord+m.ID.String(), n)
-	}
-	return pr.Coop.Excerpt(AboutRecord+m.ID.String(), n)
+// auditScopeOfMeeting describes a file without erasable text, whose subject is the call. Under older rules the text
+// stays in, so that the file matches the hash on minutes that were printed under them.
+func auditScopeOfMeeting(pr *api.Presenter, m meeting.Meeting) coop.EvidenceScope {
+	return coop.EvidenceScope{Subject: AboutRecord + m.ID.String(), Excerpt: pr.State.People.Has(member.MeetingVotes)}
 }
 
 func getMeetingMinutes(pr *api.Presenter, q api.IDRequest) (MeetingMinutes, error) {
@@ -102,7 +101,11 @@ func getMeetingMinutes(pr *api.Presenter, q api.IDRequest) (MeetingMinutes, erro
 	if err != nil {
 		return MeetingMinutes{}, err
 	}
-	return writeMinutes(pr, q, evidenceOfMeeting(pr, m, pr.Coop.History().Len()))
+	sum, err := pr.AuditFileHash(auditScopeOfMeeting(pr, m))
+	if err != nil {
+		return MeetingMinutes{}, err
+	}
+	return writeMinutes(pr, q, sum)
 }
 
 // AuditedMinutes returns the minutes that an audit file proves, or nil if its subject is not a confirmed meeting.
@@ -113,21 +116,22 @@ func AuditedMinutes(report coop.Report, file []byte) *MeetingMinutes {
 	}
 	pr := CommittedPresenter(report.Coop, api.DefaultSpeaker)
 	pr.Now = MedianTellerTime(pr.State, pr.Coop.History())
-	if minutes, err := writeMinutes(pr, api.IDRequest{ID: id}, file); err == nil {
+	sum := sha256.Sum256(file)
+	if minutes, err := writeMinutes(pr, api.IDRequest{ID: id}, sum[:]); err == nil {
 		return &minutes
 	}
 	return nil
 }
 
-func writeMinutes(pr *api.Presenter, q api.IDRequest, evidence []byte) (out MeetingMinutes, err error) {
+// writeMinutes returns the minutes that name the audit file with the hash sum.
+func writeMinutes(pr *api.Presenter, q api.IDRequest, sum []byte) (out MeetingMinutes, err error) {
 	m, err := MeetingOutline(pr, q)
 	if err != nil {
 		return out, err
 	}
-	sum := sha256.Sum256(evidence)
 	out = MeetingMinutes{
 		Meeting: m.MeetingSummary, Heading: pr.Label(reason.New("meeting/minutes")) + ": " + m.Title,
-		Notice: pr.Label(minutesStatus(m)), Records: pr.Coop.History().Len(), SHA256: hex.EncodeToString(sum[:]),
+		Notice: pr.Label(minutesStatus(m)), Records: pr.Coop.History().Len(), SHA256: hex.EncodeToString(sum),
 		Excerpt: pr.State.People.Has(member.MeetingVotes),
 	}
 	var c minutesCopy
