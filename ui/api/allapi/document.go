@@ -3,6 +3,7 @@ package allapi
 import (
 	"context"
 
+	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/record"
 	"coop/node/view"
@@ -30,10 +31,10 @@ const ledgerDocument = "ledger"
 // Automerge runs in a child process.
 func getDocument(ctx context.Context, s *api.Server, q api.IDRequest) (out DocumentResponse, err error) {
 	var steps document.Steps
-	var page document.Page
+	var ledger *coop.State
 	err = s.ReadKnown(ctx, func(v *view.View) (err error) {
 		if q.ID == ledgerDocument {
-			page = v.State.Page()
+			ledger = v.State
 		} else {
 			steps, err = stepsOf(v, q.ID)
 		}
@@ -42,7 +43,8 @@ func getDocument(ctx context.Context, s *api.Server, q api.IDRequest) (out Docum
 	switch {
 	case err != nil:
 		return out, err
-	case page != nil:
+	case ledger != nil:
+		page := ledger.Page() // this reads every payment, so it stays out of the event loop
 		out.ID = page[0].Names
 		out.Automerge, err = s.Node.Checker.ExportPage(ctx, page)
 	default:
