@@ -32,7 +32,7 @@ func showStatement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 		query.Limit = statementRowsPerPage
 		d.StatementResponse, err = booksapi.StatementRoute.Answer(pr, query)
 	} else {
-		d.StatementResponse, err = shared.WholeStatement(pr, query)
+		d.StatementResponse, err = booksapi.WholeStatement(pr, query)
 	}
 	if err != nil {
 		return out, err
@@ -47,13 +47,11 @@ func showStatement(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 	}
 	switch q.Get("save") {
 	case "csv":
-		return kit.Page{
-			Download: &kit.Download{Name: file + ".csv", Body: statementCSV(r.Translator, d.StatementResponse)},
-		}, nil
+		build := func() []byte { return statementCSV(r.Translator, d.StatementResponse) }
+		return kit.Page{Download: &kit.Download{Name: file + ".csv", Build: build}}, nil
 	case "journal":
-		return kit.Page{
-			Download: &kit.Download{Name: file + ".journal", Body: statementJournal(d.StatementResponse, d.Since)},
-		}, nil
+		build := func() []byte { return statementJournal(d.StatementResponse, d.Since) }
+		return kit.Page{Download: &kit.Download{Name: file + ".journal", Build: build}}, nil
 	}
 	d.Arrange(pr)
 	out = kit.Page{Template: "statement", Title: "Statement", Data: d}

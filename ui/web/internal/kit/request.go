@@ -138,6 +138,9 @@ func (s *Site) mayOpen(status allapi.Status, path string) bool {
 
 // SendAttachment sends a file as a download.
 func (r *Request) SendAttachment(f Download) {
+	if f.Build != nil {
+		f.Body = f.Build()
+	}
 	r.setDownloadHeaders(f.Name)
 	_, _ = r.Writer.Write(f.Body) // a client that went away is not our error
 }

@@ -55,6 +55,9 @@ type Page struct {
 type Download struct {
 	Name string
 	Body []byte
+
+	// Build replaces Body if it is not nil. It runs outside the event loop, so it must not use the presenter.
+	Build func() []byte
 }
 
 // Server serves the pages of one data directory.

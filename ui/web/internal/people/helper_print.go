@@ -74,7 +74,7 @@ func showHelperStatements(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 				continue
 			}
 			s := shared.StatementPage{Since: d.Month, Until: d.Month.AddDate(0, 1, -1)}
-			s.StatementResponse, err = shared.WholeStatement(pr, booksapi.StatementRequest{
+			s.StatementResponse, err = booksapi.WholeStatement(pr, booksapi.StatementRequest{
 				Who: who.ID.String(), Unit: unit,
 				From: s.Since.Format(time.DateOnly), To: s.Until.Format(time.DateOnly),
 			})

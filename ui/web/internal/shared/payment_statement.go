@@ -60,20 +60,6 @@ func (d *StatementPage) ApplyDefaults(pr *api.Presenter, q *booksapi.StatementRe
 	return nil
 }
 
-// WholeStatement joins all pages of a statement.
-func WholeStatement(pr *api.Presenter, q booksapi.StatementRequest) (booksapi.StatementResponse, error) {
-	q.Limit, q.ByDay = api.MaxPageSize, true
-	all, err := booksapi.StatementRoute.Answer(pr, q)
-	for next := all.Next; err == nil && next != 0; {
-		q.After = next
-		var more booksapi.StatementResponse
-		more, err = booksapi.StatementRoute.Answer(pr, q)
-		all.Movements, next = append(all.Movements, more.Movements...), more.Next
-	}
-	all.Next = 0
-	return all, err
-}
-
 // Arrange derives the remaining fields from the statement and its period.
 func (d *StatementPage) Arrange(pr *api.Presenter) {
 	last := bank.DayOf(d.Until)
