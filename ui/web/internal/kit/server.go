@@ -78,7 +78,8 @@ type Server struct {
 	sessionCookies bool              // whether cookies last only for the browser session
 	tickets        tickets
 	sent           sentForms
-	Unsaved        sync.Map // what was typed and not saved yet, under keys that the pages choose
+	handling       atomic.Int32 // the number of requests in progress that a user waits for, see [Server.awaitIdle]
+	Unsaved        sync.Map     // what was typed and not saved yet, under keys that the pages choose
 	// the node's backend for each language, or nil without a co-op
 	backends atomic.Pointer[map[Translator]*Backend]
 	Beginner atomic.Pointer[Beginner] // nil until [Server.Begin]
@@ -160,6 +161,7 @@ func (s *Server) routes() http.Handler {
 	mux.HandleFunc("GET "+manifestPath, s.manifest)
 	mux.HandleFunc("GET /events", s.events)
 	mux.HandleFunc("GET /sent", s.sentResult)
+	mux.HandleFunc("GET /idle", s.awaitIdle)
 	mux.HandleFunc("POST /language", s.chooseLanguage)
 	mux.HandleFunc("GET "+StaticPath, ServeStatic)
 	mux.HandleFunc("GET /photos/{id}", s.photo)
@@ -195,6 +197,10 @@ func (s *Server) serve(mux *http.ServeMux, p Route, when Stage) {
 			if to := s.detour(r, when); to != "" {
 				http.Redirect(w, req, to, http.StatusSeeOther)
 				return
+			}
+			if req.Header.Get("HX-Request") == "" { // nobody waits for a live update
+				s.handling.Add(1)
+				defer s.handling.Add(-1)
 			}
 			defer r.survivePanic()
 			do(r, p)

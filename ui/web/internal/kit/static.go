@@ -61,7 +61,7 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 })
 
 // styleSheet joins the files that match pattern in the order of their names, so that they take one request. It leaves
-// out their comments, their indentation and the spaces around punctuation.
+// out their comments, their indentation and the white space around punctuation.
 func styleSheet(pattern string) (css []byte) {
 	names, _ := fs.Glob(staticFiles, pattern)
 	for _, name := range names {
@@ -74,7 +74,7 @@ func styleSheet(pattern string) (css []byte) {
 	return cssPadding.ReplaceAll(css, []byte("$1$2"))
 }
 
-var cssPadding = regexp.MustCompile(`(?ms)/\*.*?\*/|^[ \t]+| *([{};]) *|([:,]) +`)
+var cssPadding = regexp.MustCompile(`(?ms)/\*.*?\*/|^[ \t]+|\s*([{};])\s*|([:,]) +`)
 
 // StaticPath is the path below which [ServeStatic] answers.
 const StaticPath = "/static/"

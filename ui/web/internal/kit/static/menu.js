@@ -24,6 +24,22 @@ const reveal = () => {
 reveal()
 addEventListener('hashchange', reveal)
 
+// A slow page, form or download shows a notice until the server has finished. Some forms have their own.
+let watching
+const watchServer = async () => {
+  const notice = document.querySelector('#waiting p')
+  const timer = setTimeout(() => { notice.hidden = false }, 300)
+  await fetch('/idle').catch(() => {})
+  clearTimeout(timer)
+  notice.hidden = true
+  watching = undefined
+}
+const watchSoon = event => {
+  if (!event.defaultPrevented) watching ??= setTimeout(watchServer, 700)
+}
+addEventListener('click', event => event.target.closest('a') && watchSoon(event))
+addEventListener('submit', event => event.target.querySelector('.working, [aria-busy]') || watchSoon(event))
+
 if (document.querySelector('[data-keep]') || sessionStorage.unsent) import('./unsent.js')
 
 // A page is guarded from the first key on, and the answer to a form at once.
