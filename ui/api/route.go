@@ -50,6 +50,9 @@ func (r Route[Q, A]) Answer(pr *Presenter, q Q) (out A, err error) {
 	return out, err
 }
 
+// IsQuery reports whether the route was declared with [DeclareQuery]. If it is slow, it is computing and not waiting.
+func (r Route[Q, A]) IsQuery() bool { return r.read != nil }
+
 func (r Route[Q, A]) method() string {
 	if r.Acts {
 		return http.MethodPost

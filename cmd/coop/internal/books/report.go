@@ -208,7 +208,11 @@ func exportDownload[Q any](t *cli.Terminal, ctx context.Context, r api.Download[
 		if path == "-" {
 			return write(cli.WithoutIsolates(t.Out))
 		}
-		withProgress := func(to io.Writer) error { return write(io.MultiWriter(to, t.NewProgress(0))) }
+		withProgress := func(to io.Writer) error {
+			progress, stop := t.AwaitDownload(ctx)
+			defer stop()
+			return write(io.MultiWriter(to, progress))
+		}
 		if err := cli.StreamNew(path, withProgress); err != nil {
 			return err
 		}

@@ -78,7 +78,7 @@ func exportTaxCmd(t *cli.Terminal) *cobra.Command {
 		in.Required(&path)
 		bindTaxReport(q, in)
 	}, func(ctx context.Context, q booksapi.TaxReportRequest) error {
-		file, err := cli.CallRoute(t, ctx, booksapi.TaxFileRoute, q)
+		file, err := cli.CallSlowRoute(t, ctx, booksapi.TaxFileRoute, q)
 		if err != nil {
 			return err
 		}

@@ -25,9 +25,22 @@ func (t *Terminal) WithClient(ctx context.Context, f func(context.Context, *api.
 	return t.retryUnlocked(ctx, client, func() error { return f(ctx, client) })
 }
 
-// CallRoute calls a route of the node.
+// CallRoute calls a route of the node. If a query takes long, it says so.
 func CallRoute[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q) (out A, err error) {
+	if r.IsQuery() {
+		return CallSlowRoute(t, ctx, r, q)
+	}
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		out, err = api.Call(ctx, c, r, q)
+		return err
+	})
+	return out, err
+}
+
+// CallSlowRoute is like [CallRoute] for any route whose work grows with the history. See [Terminal.NoteWhileBusy].
+func CallSlowRoute[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q) (out A, err error) {
+	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		defer t.NoteWhileBusy(ctx)()
 		out, err = api.Call(ctx, c, r, q)
 		return err
 	})
@@ -60,6 +73,7 @@ func (t *Terminal) CallAndConfirm(ctx context.Context, r api.Route[api.Nothing, 
 // CallAllPages is like [CallRoute] for a paged list, and returns all its pages as one.
 func CallAllPages[Q, A any](t *Terminal, ctx context.Context, r api.Route[Q, A], q Q) (all A, err error) {
 	err = t.WithClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		defer t.NoteWhileBusy(ctx)()
 		all, err = FetchAllPages(ctx, c, r, q)
 		return err
 	})

@@ -120,7 +120,7 @@ func exportDocument(t *cli.Terminal, ctx context.Context, id, path string) error
 	if id == "ledger" {
 		route = allapi.DocumentRoute
 	}
-	d, err := cli.CallRoute(t, ctx, route, api.IDRequest{ID: id})
+	d, err := cli.CallSlowRoute(t, ctx, route, api.IDRequest{ID: id})
 	if err != nil {
 		return err
 	}

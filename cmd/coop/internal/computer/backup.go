@@ -37,11 +37,14 @@ func createBackup(t *cli.Terminal, ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	return cli.CallAndPrint(t, ctx, computerapi.BackupRoute, computerapi.BackupRequest{File: path},
-		func(out computerapi.BackupResponse) {
-			t.Note("✓ backup saved to %s: %s", file, describeBackup(t, out))
-			t.Note("  you need your recovery phrase to restore it")
-		})
+	out, err := cli.CallSlowRoute(t, ctx, computerapi.BackupRoute, computerapi.BackupRequest{File: path})
+	if err != nil {
+		return err
+	}
+	return t.PrintResult(out, func() {
+		t.Note("✓ backup saved to %s: %s", file, describeBackup(t, out))
+		t.Note("  you need your recovery phrase to restore it")
+	})
 }
 
 // describeBackup counts the records and photos in a backup.
@@ -61,7 +64,9 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 				if err != nil {
 					return err
 				}
+				stop := t.NoteWhileBusy(c.Context())
 				held, err := backup.Read(f, phrase.Root(), backup.Into{})
+				stop()
 				if here && reason.Is(err, backup.OtherWords) {
 					return cli.WithHint(err,
 						"if the backup is from another of your co-ops, enter that phrase with --words -")
@@ -194,5 +199,6 @@ func restoreIntoHome(
 	if err != nil {
 		return held, err
 	}
+	defer t.NoteWhileBusy(ctx)()
 	return start.Restore(dataDir, f, typed, device)
 }

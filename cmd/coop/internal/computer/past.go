@@ -54,7 +54,9 @@ func importPast(t *cli.Terminal, ctx context.Context, path string) error {
 		return err
 	}
 	return t.WithClient(ctx, func(ctx context.Context, c *api.Client) error {
+		stop := t.NoteWhileBusy(ctx)
 		out, err := api.Send(ctx, c, allapi.ImportPastRoute, api.Nothing{}, file)
+		stop()
 		if err != nil {
 			return err
 		}

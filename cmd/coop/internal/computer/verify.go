@@ -34,7 +34,7 @@ records. You do not need to be in the co-op.
 Compare the co-op ID with one you trust, because anyone can create a valid file for another
 co-op. The check cannot detect newer records that were left out, or a different history
 signed by more dishonest tellers than the report allows for.`,
-		RunE: func(_ *cobra.Command, a []string) error {
+		RunE: func(c *cobra.Command, a []string) error {
 			file, err := readAuditFile(a[0])
 			if err != nil {
 				return cli.UsageError("%v", err)
@@ -43,7 +43,9 @@ signed by more dishonest tellers than the report allows for.`,
 			if bytes.HasPrefix(file, []byte(printoutStart)) {
 				return reason.New("printout/not-verifiable")
 			}
+			stop := t.NoteWhileBusy(c.Context())
 			out, err := allapi.Examine(file)
+			stop()
 			if reason.Is(err, "evidence/other-version") || reason.Is(err, "evidence/unreadable") {
 				return err
 			}
