@@ -40,7 +40,8 @@ func TestWholeStatementIsReadInStepsAndAddsUp(t *testing.T) {
 				got, err = booksapi.WholeStatement(pr, q)
 			}
 			if err != nil || len(got.Movements) != c.wantRows || reads != c.wantReads {
-				t.Fatalf("%d rows in %d reads, want %d in %d: %v", len(got.Movements), reads, c.wantRows, c.wantReads, err)
+				t.Fatalf("%d rows in %d reads, want %d in %d: %v",
+					len(got.Movements), reads, c.wantRows, c.wantReads, err)
 			}
 
 			q.Limit = api.MaxPageSize
