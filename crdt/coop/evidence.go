@@ -6,7 +6,6 @@ import (
 	"errors"
 	"math"
 
-	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -37,51 +36,14 @@ func appendFramed(b, encoded []byte) []byte {
 // The file consists of the magic line, a line with subject, a guard against
 // older verifiers if one is needed, and the records, each prefixed with its
 // length as a big-endian uint32.
-func (c *Coop) Evidence(subject string) []byte { return c.EvidenceUpTo(subject, c.h.Len()) }
-
-// EvidenceUpTo returns what [Coop.Evidence] returned when this node held n
-// records, unless some of them were erased since. Sealed texts and their keys
-// are reduced to their headers, because the file may outlive the readers' keys.
-func (c *Coop) EvidenceUpTo(subject string, n int) []byte {
-	sealing := c.HasSealed()
-	return c.writeEvidence(subject, n, func(ref history.Ref) *record.Record {
-		r := c.load(ref)
-		if sealing && c.contents.isSealed(r.ID) {
-			return r.Erase()
-		}
-		return r
-	})
-}
-
-// Excerpt is like [Coop.EvidenceUpTo] for an outsider. The records of erasable
-// documents, which no rule reads, are reduced to their headers. The exceptions
-// are listed in keep, each as a record or as a whole document.
-func (c *Coop) Excerpt(subject string, n int, keep ...record.ID) []byte {
-	kept := map[record.ID]bool{}
-	for _, id := range keep {
-		kept[id] = true
-		for _, ref := range c.Library().History(id) {
-			kept[c.h.ID(ref)] = true
-		}
+func (c *Coop) Evidence(subject string) []byte {
+	file := c.EvidenceHead(subject)
+	for written := 0; written < c.h.Len(); {
+		var part []byte
+		part, written = c.EvidenceStep(EvidenceScope{Subject: subject}, written, c.h.Len())
+		file = append(file, part...)
 	}
-	return c.writeEvidence(subject, n, func(ref history.Ref) *record.Record {
-		r := c.load(ref)
-		if (document.Erasable(r.Kind) && !kept[r.ID]) || c.contents.isSealed(r.ID) {
-			return r.Erase()
-		}
-		return r
-	})
-}
-
-func (c *Coop) writeEvidence(subject string, n int, load Source) []byte {
-	b := []byte(evidenceMagic + subject + "\n")
-	if c.h.Len() > 0 && c.isUpgraded() {
-		b = append(b, evidenceGuard...)
-	}
-	for ref := range history.Ref(min(n, c.h.Len())) {
-		b = appendFramed(b, load(ref).Encode())
-	}
-	return b
+	return file
 }
 
 // isUpgraded reports whether the co-op has left the first version of the rules, even if only provisionally.
