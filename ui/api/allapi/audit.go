@@ -160,7 +160,9 @@ func Examine(file []byte) (Audited, error) {
 	if err != nil {
 		return Audited{}, err
 	}
-	out, err := auditReport(decideapi.CommittedPresenter(report.Coop, api.DefaultSpeaker), report, report.Subject)
+	pr := decideapi.CommittedPresenter(report.Coop, api.DefaultSpeaker)
+	pr.View.Cache = new(view.Cache) // or each payment would derive the same again
+	out, err := auditReport(pr, report, report.Subject)
 	out.Log = decideapi.AuditedMinutes(report, file)
 	return out, err
 }
@@ -257,7 +259,7 @@ func auditedRecord(c *coop.Coop, id string) (*computerapi.Signed, error) {
 
 // allPayments returns the committed payments in order.
 func allPayments(pr *api.Presenter) []api.Payment {
-	out := []api.Payment{}
+	out := make([]api.Payment, 0, pr.State.Ledger.Numbers.Len())
 	for _, id := range pr.State.Ledger.Numbers.All() {
 		p, _ := pr.State.Ledger.Payments.Get(id)
 		out = append(out, pr.Payment(p))

@@ -13,6 +13,7 @@ import (
 	"coop/cmd/coop/internal/books"
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/decide"
+	"coop/cmd/internal/host"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/files"
@@ -23,6 +24,9 @@ import (
 
 // printoutStart begins the printable text of a decision, a record or a meeting, in every language.
 const printoutStart = "# "
+
+// usualRecordBytes is about the mean size of a record in an audit file.
+const usualRecordBytes = 600
 
 func verifyCmd(t *cli.Terminal) *cobra.Command {
 	return &cobra.Command{
@@ -44,7 +48,8 @@ signed by more dishonest tellers than the report allows for.`,
 				return reason.New("printout/not-verifiable")
 			}
 			stop := t.NoteWhileBusy(c.Context())
-			out, err := allapi.Examine(file)
+			var out allapi.Audited
+			host.Replay(len(file)/usualRecordBytes, func() { out, err = allapi.Examine(file) })
 			stop()
 			if reason.Is(err, "evidence/other-version") || reason.Is(err, "evidence/unreadable") {
 				return err
