@@ -24,6 +24,7 @@ For the columns of a price list, see: coop supplier import --help`,
 			if q.SupplierFile, err = file.read(t, a); err != nil {
 				return err
 			}
+			q.ByPickup = true
 			return cli.CallAndPrint(t, c.Context(), ordersapi.OpenOrderRoute, q, func(out ordersapi.StockedResponse) {
 				printOpenedOrders(t, out)
 			})
