@@ -80,7 +80,7 @@ func redoTasks(v *view.View) (list view.TaskList) {
 		isRefusedChoice := peers.IsChoice(l.Kind) && l.Why.Code != peers.CodeRemovedDevice &&
 			l.Why.Code != peers.CodeNoOrder
 		switch {
-		case !isRefusedChoice && slices.Contains(v.Dismissed, key), peers.IsRedone(v, l):
+		case !isRefusedChoice && slices.Contains(v.Dismissed, key), peers.IsRedone(v, l), orderHasEnded(v, l):
 		case isRefusedChoice:
 			choices = append(choices, l) // even if dismissed, because it hides the earlier ones
 		case l.Why.Code != peers.CodeOrderSettled:

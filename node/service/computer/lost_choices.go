@@ -44,6 +44,17 @@ func refusedChoice(v *view.View, l peers.LostAct) (what *reason.Reason, about re
 	return reason.New("task/basket-refused", o.Title, l.Why), about
 }
 
+// orderHasEnded reports whether l saves a basket in an order that is over, so that nobody can repeat it. A basket that
+// arrived only after the settlement is an exception, because its author could not be told any earlier.
+func orderHasEnded(v *view.View, l peers.LostAct) bool {
+	if !peers.SavesBasket(l.Kind) || l.Why.Code == peers.CodeOrderSettled {
+		return false
+	}
+	id, _ := order.NamedBy(l.Record)
+	o, _ := v.State.Orders.Orders.Get(id)
+	return o.Status.Final()
+}
+
 // addRefusedChoices adds one task for each order or proposal in which the user's latest choice was rejected.
 func addRefusedChoices(v *view.View, list *view.TaskList, lost []peers.LostAct) {
 	told := map[order.Key]bool{}

@@ -44,6 +44,29 @@ func TestHomeSaysThatABasketCameTooLate(t *testing.T) {
 	webtest.WantNoText(t, webtest.OpenAsMember(t, c.ana).Get("/"), didNotCount)
 }
 
+func TestNoticeOfALateBasketEndsWithItsOrder(t *testing.T) {
+	for _, end := range []string{"settled", "cancelled"} {
+		t.Run(end, func(t *testing.T) {
+			c := newOutboxCoop(t)
+			id := c.order.String()
+			c.ana.Does(orders.FillBasket{Order: id, Lines: []orders.BasketLine{{Code: "flour", Count: "6"}}})
+			c.leave()
+			c.save("n:flour", "2")
+			c.ana.Does(orders.CloseOrder{Order: id})
+			c.comeBack()
+			webtest.WantText(t, c.phone.Get("/"), didNotCount, "pay for anything that was in your basket before")
+			if end == "settled" {
+				c.ana.Does(orders.DeliverOrder{Order: id})
+				c.ana.Does(orders.SettleOrder{Order: id})
+			} else {
+				c.ana.Does(orders.CancelOrder{Order: id})
+			}
+			nodetest.AwaitSame(c.ana, c.bo)
+			webtest.WantNoText(t, c.phone.Get("/"), didNotCount)
+		})
+	}
+}
+
 func TestHomeSaysThatAnOlderVoteReplacedANewerOne(t *testing.T) {
 	c := newOutboxCoop(t)
 	laptop := c.addLaptop()
