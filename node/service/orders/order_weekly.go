@@ -36,6 +36,12 @@ func collects(v *view.View, o order.Order) bool {
 		slices.ContainsFunc(v.Households(), func(theirs *view.View) bool { return takesPart(theirs, o) })
 }
 
+// Codes of the reminders of an [OrderDate]. Their sentences state its time.
+const (
+	CodeClosingDue = "order/due-closing"
+	CodePickupDue  = "order/due-pickup"
+)
+
 // OrderDate is the deadline or the pickup of an order.
 type OrderDate struct {
 	Order  order.Order
@@ -86,10 +92,10 @@ func RemindOfOrders(v *view.View, remind func(from time.Time, n view.Notificatio
 		n := view.Notification{ID: o.ID, About: o.ID, Time: from}
 		switch {
 		case !date.Pickup && v.Me.MayWrite(order.KindBasket) == nil:
-			n.What = reason.New("order/due-closing", o.Title, date.At)
+			n.What = reason.New(CodeClosingDue, o.Title, date.At)
 		case date.Pickup && o.Status != order.Open && collects(v, o):
 			n.ID = ledger.DerivedID(o.ID, "pickup", record.ID{})
-			n.What = reason.New("order/due-pickup", o.Title, date.At)
+			n.What = reason.New(CodePickupDue, o.Title, date.At)
 		default:
 			continue
 		}

@@ -15,6 +15,7 @@ import (
 	"coop/node/service"
 	"coop/node/service/decide"
 	"coop/node/service/market"
+	"coop/node/service/orders"
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
@@ -84,6 +85,11 @@ func (f homeHelpers) NotificationLink(n allapi.Notification) string {
 		to += "#c-" + n.ID.String()
 	}
 	return to
+}
+
+// StatesItsTime reports whether a notification's sentence has the only time that matters to its reader.
+func (homeHelpers) StatesItsTime(n allapi.Notification) bool {
+	return n.What.Code == orders.CodeClosingDue || n.What.Code == orders.CodePickupDue
 }
 
 // NotificationIcon returns the icon for a notification's kind of subject.

@@ -2,7 +2,10 @@ package orders_test
 
 import (
 	"context"
+	"regexp"
+	"strings"
 	"testing"
+	"time"
 
 	"coop/internal/lab/nodetest"
 	"coop/node/service/orders"
@@ -73,4 +76,24 @@ func TestOrderPageShowsThePickupTime(t *testing.T) {
 	fillMillBaskets(id, house, others[0])
 	house.Does(orders.CloseOrder{Order: id})
 	webtest.WantText(t, ana.Get("/orders/"+id), "Your goods", "Pickup: ", "16:00")
+}
+
+func TestReminderOfAnOrderHasOneTime(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	id, _ := openWeeklyOrder(ana, others[0])
+	fillMillBaskets(id, ana, others[0])
+	bo := webtest.OpenAsMember(t, others[0])
+	wantOneTime := func(date time.Time, sentence string) {
+		t.Helper()
+		others[0].Sleep(date.Add(-time.Hour).Sub(others[0].Now()))
+		row := regexp.MustCompile(sentence + `.*</a>\n(.*)`).FindStringSubmatch(bo.Get("/news"))
+		if row == nil || strings.TrimSpace(row[1]) != "" {
+			t.Errorf("the reminder is %q, want nothing after its sentence", row)
+		}
+	}
+	o := webtest.LatestOrder(ana)
+	wantOneTime(time.UnixMilli(o.ClosesAt), `The order [^<]* closes `)
+	ana.Does(orders.CloseOrder{Order: id})
+	nodetest.AwaitSame(ana, others[0])
+	wantOneTime(time.UnixMilli(ana.See().State.Orders.PlanOf(o.ID).Pickup), `The pickup for the order `)
 }
