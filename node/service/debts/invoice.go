@@ -94,6 +94,8 @@ func HeldWithdrawal(s *coop.State, v invoice.Invoice) *reason.Reason {
 		return nil
 	case c.Status == allowance.Declined:
 		return reason.New("invoice/withdrawal-declined", c.Reviewer)
+	case ApprovesOwnCosts(s.People, c.By):
+		return reason.New("allowance/own-withdrawal")
 	}
 	return reason.New("invoice/withdrawal-waits")
 }

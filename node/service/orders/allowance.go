@@ -91,6 +91,8 @@ func UnpaidCost(v *view.View, cause record.ID) *reason.Reason {
 	for c := range v.State.Allowances.Of(cause) {
 		switch {
 		case c.To != v.Me.ID && !v.State.People.MayBuy(v.Me):
+		case c.Status == allowance.Waiting && debts.ApprovesOwnCosts(v.State.People, v.Me.ID):
+			return reason.New("allowance/own-is-waiting", CostAmount(c), c.To)
 		case c.Status == allowance.Waiting:
 			return reason.New("allowance/is-waiting", CostAmount(c), c.To)
 		case c.Status == allowance.Declined:
@@ -107,12 +109,19 @@ func AllowanceWarning(v *view.View, unit string, amount int64) *reason.Reason {
 	if amount <= left {
 		return nil
 	}
-	return reason.New("allowance/would-wait", reason.Amount{N: amount, Unit: unit}, reason.Amount{N: left, Unit: unit})
+	code := "allowance/would-wait"
+	if debts.ApprovesOwnCosts(v.State.People, v.Me.ID) {
+		code = "allowance/own-would-wait"
+	}
+	return reason.New(code, reason.Amount{N: amount, Unit: unit}, reason.Amount{N: left, Unit: unit})
 }
 
 func approveCostTasks(v *view.View) (list view.TaskList) {
 	for _, c := range slices.Backward(costsToReview(v, allowance.Waiting)) {
 		what := reason.New("task/approve-cost", CostAmount(c), CostPurpose(v, c), c.By, c.ID)
+		if c.By == v.Me.ID {
+			what = reason.New("task/approve-own-cost", CostAmount(c), CostPurpose(v, c))
+		}
 		list.Add(view.Task{What: what, About: c.Cause})
 	}
 	return list
@@ -133,10 +142,12 @@ func reviewCostsTasks(v *view.View) (list view.TaskList) {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
 		used := v.State.Allowances.Used(k) - takenBack[k]
 		if !seen[k] && used > 0 && 2*used >= v.State.People.SpendingAllowance(c.Unit) {
-			list.Add(view.Task{
-				What:    reason.New("task/review-costs", c.By, reason.Amount{N: used, Unit: c.Unit}),
-				Dismiss: view.DismissKey(TaskReviewCosts, c.ID),
-			})
+			sum := reason.Amount{N: used, Unit: c.Unit}
+			what := reason.New("task/review-costs", c.By, sum)
+			if c.By == v.Me.ID {
+				what = reason.New("task/review-own-costs", sum)
+			}
+			list.Add(view.Task{What: what, Dismiss: view.DismissKey(TaskReviewCosts, c.ID)})
 		}
 		seen[k] = true
 	}

@@ -156,10 +156,18 @@ func HeldBack(a *coop.Acts, cause, payee record.ID, unit string) *reason.Reason 
 	if held.N == 0 {
 		return nil
 	}
+	var author record.ID
 	for c := range a.Allowances.Of(cause) {
-		if c.To == payee && c.Status == allowance.Declined {
+		switch {
+		case c.To != payee:
+		case c.Status == allowance.Declined:
 			return reason.New("invoice/held-declined", held, c.Reviewer)
+		case c.Status == allowance.Waiting:
+			author = c.By
 		}
+	}
+	if debts.ApprovesOwnCosts(a.People, author) {
+		return reason.New("allowance/own-held", held)
 	}
 	return reason.New("invoice/held", held)
 }

@@ -95,6 +95,9 @@ func InvoiceDoubt(v *view.View, inv invoice.Invoice, isNew bool) *reason.Reason 
 		return nil
 	}
 	if twin, ok := unapprovedWithdrawal(v.State, inv); ok {
+		if debts.ApprovesOwnCosts(v.State.People, v.Me.ID) {
+			return reason.New("allowance/own-counts-twice", twin.Number)
+		}
 		return reason.New("invoice/counts-twice", twin.Number)
 	}
 	if inv.Direct.Issued {

@@ -40,6 +40,17 @@ func TestCostsWaitForASecondPerson(t *testing.T) {
 	webtest.WantText(t, bo.Get("/shop/bookings/"+booking), "any payment was refunded")
 }
 
+func TestSoleMemberIsAskedToApproveHerOwnCosts(t *testing.T) {
+	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	house.Does(orders.BookInvoice{Party: "Hall Trust", New: true, Total: "30"})
+	house.Does(orders.BookInvoice{Party: "Hall Trust", Total: "400"})
+	ana := webtest.OpenAsMember(t, house)
+	home, invoice := ana.Get("/"), ana.Get(latestInvoicePath(house))
+	webtest.WantText(t, home, "Approve €400.00 for", "You have used €30.00 of your spending allowance")
+	webtest.WantNoText(t, home, "Ana needs", "Ana has used")
+	webtest.WantText(t, invoice, "€400.00 of this is booked only once you approve it")
+}
+
 // allowancePages visits the page of costs for [TestPages].
 func allowancePages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")

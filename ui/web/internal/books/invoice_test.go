@@ -66,7 +66,7 @@ func TestInvoiceIsReviewedBeforeSaving(t *testing.T) {
 		return ana.Submit(form)
 	}
 	page := press(ana.Get(at), "look", "total", "4845", "number", "<b>17", "delivery", "1", "deposits", "6")
-	webtest.WantText(t, page, "€38.00", "Unexplained", "€4,807.00 of this is booked only once a second person approves it")
+	webtest.WantText(t, page, "€38.00", "Unexplained", "€4,807.00 of this is booked only once you approve it")
 	page = press(press(page, "change"), "look", "total", "48.45")
 	if webtest.WantText(t, page, "€38.00", "Crates and deposits", "€10.45"); strings.Contains(page, "<b>17") {
 		t.Error("the number is not escaped")
