@@ -61,7 +61,7 @@ func previewPayment(t *cli.Terminal, ctx context.Context, cmd payments.Pay) erro
 		if p.Levies != nil {
 			noteLevies(t, *p.Levies, p.Unit)
 		}
-		t.Note("  your balance after this and your pending payments: %s", t.Sum(p.Projected, p.Unit))
+		t.Note("  left after this and all that is reserved: %s", t.Sum(p.Projected, p.Unit))
 		t.Warn(p.Warning)
 		if earlier := p.Duplicate; earlier != nil {
 			t.Note("! possible duplicate: you already sent this amount to %s (%s, payment %s)",

@@ -81,8 +81,8 @@ func deviceRevokeCmd(t *cli.Terminal) *cobra.Command {
 		Long: `Removes one of your devices. Anything it signs afterwards has no effect. This cannot be
 undone.
 
-Payments and votes from it that are still pending may not count. Coop asks you to
-repeat those.
+Changes that it has not delivered are lost, and its pending payments and votes may not
+count. If you still have it, let it sync before you remove it.
 
 If the device is a teller, use --seat-to to move that role to another of your devices.
 Unless you run the command on the teller itself, this requires your recovery phrase.`,
@@ -97,7 +97,7 @@ Unless you run the command on the teller itself, this requires your recovery phr
 				done = t.Tr("removed %s and made %s a teller", cmd.Device, cmd.SeatTo)
 			}
 			if err = t.Sign(c.Context(), cmd, done); err == nil {
-				t.Note("! its pending payments and votes may not count. To see what to repeat: coop status")
+				t.Note("! its pending payments and votes may not count. To see those that were delivered: coop status")
 			}
 			return err
 		},

@@ -200,8 +200,7 @@ func memberLeaveCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "leave --yes CO-OP-NAME", Short: "Leave the co-op", Args: cli.Args(cobra.NoArgs),
 		Long: `Leaves the co-op. Settle your balance first, because you cannot make payments afterwards.
-With a new invitation and your recovery phrase, you can rejoin as a guest with the same
-account.`,
+With a new invitation and your recovery phrase, you can rejoin with the same account.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			s, err := cli.CallRoute(t, c.Context(), allapi.StatusRoute, allapi.StatusRequest{})
 			if err != nil {

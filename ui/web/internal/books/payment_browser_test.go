@@ -63,9 +63,9 @@ func reviewingDuplicate(t *testing.T, ctx context.Context) {
 	send(tab)
 	tab.Review("Bo", "4,4", "euro")
 	tab.WantText("You recently sent the same amount", "€4.40 sent to Bo, awaiting acceptance",
-		"Already reserved −€4.40", "Balance once paid −€8.80", "Send €4.40 anyway")
+		"Already reserved −€4.40", "Left after reservations −€8.80", "Send €4.40 anyway")
 	tab.Review("Bo", "1", "euro")
-	tab.WantText("Balance once paid −€5.40")
+	tab.WantText("Left after reservations −€5.40")
 	if webtest.Evaluate[bool](t, ctx, `!!document.querySelector('#duplicate')`) {
 		t.Error("another amount is reported as a duplicate")
 	}
