@@ -472,7 +472,7 @@ func TestPaymentIsCalledPaidOnlyOnceItIs(t *testing.T) {
 	webtest.WantText(t, unconfirmed, "Payment of €1.00 to Treasury", "Not delivered yet", "Pending until confirmed by Ana")
 	webtest.WantNoText(t, unconfirmed, "You paid")
 	webtest.WantText(t, b.Post("/money/pay", "to", "Chi", "amount", "0.5", "unit", "euro", "do", "look"),
-		"Balance now−€2.00 −€3.00 once pending", "Already reserved−€1.00", "once paid −€4.50")
+		"Balance now−€2.00 −€3.00 once pending", "Already reserved−€1.00", "Left after reservations −€4.50")
 }
 
 // TestReversedPaymentGetsAWarning checks the warning for each kind of listing, owner and direction, on the form and on the review.

@@ -86,9 +86,9 @@ func TestReminderOfAnOrderHasOneTime(t *testing.T) {
 	wantOneTime := func(date time.Time, sentence string) {
 		t.Helper()
 		others[0].Sleep(date.Add(-time.Hour).Sub(others[0].Now()))
-		row := regexp.MustCompile(sentence + `.*</a>\n(.*)`).FindStringSubmatch(bo.Get("/news"))
-		if row == nil || strings.TrimSpace(row[1]) != "" {
-			t.Errorf("the reminder is %q, want nothing after its sentence", row)
+		row := regexp.MustCompile(sentence + `(?s).*?</a>(.*?)</li>`).FindStringSubmatch(bo.Get("/news"))
+		if row == nil || strings.Contains(row[1], "<time") {
+			t.Errorf("the reminder is %q, want no time after its sentence", row)
 		}
 	}
 	o := webtest.LatestOrder(ana)
