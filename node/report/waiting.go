@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/order"
 	"coop/crdt/rules/wage"
 	"coop/crdt/rules/year"
 )
@@ -28,6 +29,7 @@ const (
 	WaitingPay         WaitingKind = "pay"         // a month's pay list
 	WaitingSlip        WaitingKind = "slip"        // a paper slip that is not accepted
 	WaitingPayment     WaitingKind = "payment"     // any other payment that is not accepted
+	WaitingOwed        WaitingKind = "owed"        // an amount for an order that its member has not accepted
 	WaitingUnconfirmed WaitingKind = "unconfirmed" // a payment or an entry that is posted, but not committed
 )
 
@@ -35,7 +37,7 @@ const (
 func WaitingKinds() []WaitingKind {
 	return []WaitingKind{
 		WaitingLine, WaitingEntry, WaitingCorrection, WaitingInvoice, WaitingCost, WaitingClaim, WaitingPay,
-		WaitingSlip, WaitingPayment, WaitingUnconfirmed,
+		WaitingSlip, WaitingPayment, WaitingOwed, WaitingUnconfirmed,
 	}
 }
 
@@ -85,7 +87,7 @@ func (c *Change) post(postings ...Posting) {
 func WaitingIn(s *coop.State, unit string) []Waiting {
 	b := BooksOf(&s.Acts, unit)
 	all := slices.Concat(b.waitingLines(), b.waitingEntries(), b.waitingCorrections(), b.waitingCosts(),
-		b.waitingClaims(), b.waitingPay(), b.waitingPayments())
+		b.waitingClaims(), b.waitingPay(), b.waitingPayments(), b.waitingOwed())
 	for i, w := range all {
 		all[i].Counts = max(cmp.Or(w.Counts, w.Day), s.Years.FinalThrough()+1)
 	}
@@ -315,6 +317,22 @@ func (b Books) waitingPayments() (all []Waiting) {
 			w.Kind = WaitingSlip
 		}
 		w.Day = cmp.Or(stated, bank.Day(ledger.DayAt(p.Time)))
+		all = append(all, w)
+	}
+	return all
+}
+
+// waitingOwed includes the disputed amounts, because their members can still pay them.
+func (b Books) waitingOwed() (all []Waiting) {
+	for d := range b.acts.Orders.UnpaidDebts(record.ID{}) {
+		o, _ := b.acts.Orders.Orders.Get(d.Order)
+		if o.Unit != b.unit {
+			continue
+		}
+		w := b.describeFlow(year.Flow{From: d.Member, To: o.Fund, Label: order.LabelCharge}, d.Amount)
+		w.Kind = WaitingOwed
+		w.Day = cmp.Or(b.years.DeliveryDay(o.ID), bank.Day(ledger.DayAt(d.Time)))
+		w.MayBeTax = true
 		all = append(all, w)
 	}
 	return all

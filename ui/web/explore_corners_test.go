@@ -1,7 +1,6 @@
 package web_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"slices"
@@ -286,6 +285,7 @@ func officersWorld(t *testing.T, day time.Time) *world {
 	c.pass(c.propose("Classes", webtest.ThreeClasses...))
 	c.do(c.bo, `consent-to-class {"class": "Investors"}`)
 	c.correctBooks()
+	c.awaitAnswers()
 	c.pass(c.propose("Paint", "budget:Cleo,30 euro,Paint"))
 	c.do(c.cleo, `claim-expense {"amount": "12 euro", "note": "Paint"}`)
 	c.do(c.cleo, `claim-expense {"amount": "4 euro", "note": "Soap"}`)
@@ -300,8 +300,7 @@ func (c *oddCoop) correctBooks() {
 	lastYear := c.ana.Now().Year() - 1
 	c.do(c.ana, `enter-bank-line {"account": "Current", "amount": "500", "opening": true, "day": "%d-03-01"}`, lastYear)
 	c.do(c.ana, `enter-bank-line {"account": "Current", "amount": "50", "other": "Cleo", "day": "%d-03-03"}`, lastYear)
-	entries, _ := json.Marshal(webtest.WaitingEntries(c.dev))
-	c.do(c.dev, `confirm-bank-entries {"entries": %s}`, entries)
+	c.confirmBankLines()
 	var topUp record.ID
 	for entry := range c.ana.See().State.Bank.Posted.All() {
 		topUp = entry.Payment()
@@ -313,6 +312,15 @@ func (c *oddCoop) correctBooks() {
 	c.do(c.ana, `record-tax-return {"from": "%[1]d-10-01", "until": "%[1]d-12-31"}`, lastYear)
 	c.do(c.ana, `save-client {"client": "Elm School", "new": true}`)
 	c.do(c.ana, `set-client-price {"client": "Elm School", "text": "Tour", "amount": "9.50", "per": "each"}`)
+}
+
+// awaitAnswers leaves an invoice whose cost waits for approval, and a payout to someone who is asked to pay more.
+func (c *oddCoop) awaitAnswers() {
+	order := c.settleInvoiced("R-1", "147.80", "120")
+	c.do(c.ana, `adjust-order {"order": %q, "reason": "Crates", "charges": [{"who": "Cleo", "amount": "9"}]}`, order)
+	c.do(c.ana, `enter-bank-line {"account": "Current", "amount": "40", "other": "Cleo"}`)
+	c.confirmBankLines()
+	c.do(c.cleo, `request-payout {"amount": "5"}`)
 }
 
 // help leaves a helper's request that needs a second signer, and a link to a guest that members can object to.

@@ -3,7 +3,6 @@ package banking
 import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/allowance"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
@@ -15,11 +14,7 @@ import (
 // askToPay names the approved debt, and what the supplier is owed in addition once that is reviewed.
 func askToPay(v *view.View, debt debts.SupplierDebt) *reason.Reason {
 	held := reason.Amount{Unit: debt.Amount.Unit}
-	for c := range v.State.Allowances.Unreviewed() {
-		if c.Status == allowance.Waiting && c.To == debt.Supplier && c.Unit == held.Unit {
-			held.N += c.Amount
-		}
-	}
+	held.N, _ = debts.UnapprovedIn(v, ledger.AccountKey{Unit: held.Unit, Owner: debt.Supplier})
 	if held.N > 0 {
 		return reason.New("task/review-supplier", debt.Supplier, debt.Amount, held)
 	}
@@ -90,7 +85,9 @@ func awaitingInvoice(v *view.View, debt debts.SupplierDebt) (sum int64) {
 		if o.Supplier != debt.Supplier || o.Status != order.Settled || !orders.KeepsSettled(o) {
 			continue
 		}
-		if bill, _ := orders.BillOf(o.ID); !bill.Goods && max(o.Time, orders.CollectedAt(o)) > since {
+		bill, _ := orders.BillOf(o.ID)
+		isRecent := max(o.Time, orders.CollectedAt(o)) > since
+		if !bill.Goods && isRecent && !debts.IsUnapproved(v, o.ID) { // the debt already leaves that out
 			sum += o.Gross
 		}
 	}

@@ -1,6 +1,8 @@
 package debts
 
 import (
+	"slices"
+
 	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -20,16 +22,25 @@ type SupplierDebt struct {
 }
 
 // SupplierDebts returns what the co-op owes its suppliers. A client's credit is left for their next invoice, until
-// they are archived. What a supplier owes for the co-op's own invoices is not deducted.
+// they are archived. What a supplier owes for the co-op's own invoices is not deducted. It leaves out what is
+// [Unapproved].
 func SupplierDebts(v *view.View) (all []SupplierDebt) {
 	s := v.State
-	for _, trade := range TradeBalances(v) {
-		k, owed := trade.Account, trade.Balance
+	trades := slices.Clip(TradeBalances(v))
+	for _, k := range approvalsOf(v).accounts {
+		if s.Ledger.Account(k).Balance == 0 {
+			trades = append(trades, TradeBalance{Account: k})
+		}
+	}
+	for _, trade := range trades {
+		k := trade.Account
 		if c, isClient := s.Clients.Clients.Get(k.Owner); isClient && !c.Archived {
 			continue
 		}
+		owed := ApprovedDebt(v, k)
 		if hasSoldTo(s, k.Owner) {
-			owed = max(owed-WrittenOff(s, k), UnpaidPurchases(s, k))
+			_, posted := UnapprovedIn(v, k)
+			owed = max(owed-WrittenOff(s, k), UnpaidPurchases(s, k)-posted)
 		}
 		if owed > 0 {
 			all = append(all, SupplierDebt{k.Owner, reason.Amount{N: owed, Unit: k.Unit}})

@@ -32,6 +32,13 @@ func datedTitle(a *command.Author, title string, closes, pickup int64) string {
 	return dated
 }
 
+// DayOf returns the day by which lists date an order: that of its delivery, on which the books count it, or else that
+// of its pickup, its deadline or its opening.
+func DayOf(s *coop.State, o order.Order) bank.Day {
+	planned := time.UnixMilli(s.Orders.CollectedAt(o)).In(view.ZoneOf(s.People))
+	return cmp.Or(s.YearEnv().DeliveryDay(o.ID), bank.DayOf(planned))
+}
+
 // WithSize returns the title of some goods with their size, unless it has that already.
 func WithSize(title, size string) string {
 	if strings.Contains(" "+strings.NewReplacer("(", " ", ")", " ").Replace(title)+" ", " "+size+" ") || size == "" {

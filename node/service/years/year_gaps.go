@@ -50,6 +50,7 @@ const (
 	GapClaim     = "claim"     // an expense claim is open
 	GapCost      = "cost"      // a cost beyond an allowance waits for approval
 	GapOrder     = "order"     // a delivered order is not settled
+	GapOwed      = "owed"      // members have not accepted amounts for orders
 	GapPeriod    = "period"    // a period is not closed
 	GapPending   = "pending"   // the figures include entries that are not confirmed, which reports leave out
 
@@ -64,7 +65,7 @@ func YearGaps(v *view.View, y year.Year) []Gap {
 	}
 	last := y.LastDay()
 	gaps := slices.Concat(bankGaps(v, last), categoryGaps(v, y), entryGaps(v, last), costGaps(v, last),
-		unbilledGaps(v, last), saleGaps(v, last), duesGaps(v, y), billGaps(v, y), taxGaps(v, y))
+		owedGaps(v, last), unbilledGaps(v, last), saleGaps(v, last), duesGaps(v, y), billGaps(v, y), taxGaps(v, y))
 	if open, ok := v.State.Books.Open(v.State.People); ok && open.Until <= y.Until {
 		gaps = append(gaps, Gap{Kind: GapPeriod, What: reason.New("gap/period", uint32(open.Number)), About: open.ID})
 	}
@@ -187,6 +188,24 @@ func costGaps(v *view.View, last bank.Day) (gaps []Gap) {
 	for o := range s.Orders.Active() {
 		if day := e.DeliveryDay(o.ID); day != 0 && day <= last {
 			gaps = append(gaps, Gap{Kind: GapOrder, What: reason.New("gap/order", o.Title), About: o.ID})
+		}
+	}
+	return gaps
+}
+
+// owedGaps sums, by unit, what members are still asked to pay for the orders that were delivered up to a day.
+func owedGaps(v *view.View, last bank.Day) (gaps []Gap) {
+	s, e := v.State, v.State.YearEnv()
+	owed := map[string]int64{}
+	for d := range s.Orders.UnpaidDebts(record.ID{}) {
+		if cmp.Or(e.DeliveryDay(d.Order), view.DayAt(d.Time)) <= last {
+			o, _ := s.Orders.Orders.Get(d.Order)
+			owed[o.Unit] += d.Amount
+		}
+	}
+	for _, unit := range view.Units(s) {
+		if n := owed[unit]; n > 0 {
+			gaps = append(gaps, Gap{Kind: GapOwed, What: reason.New("gap/owed", reason.Amount{N: n, Unit: unit})})
 		}
 	}
 	return gaps

@@ -45,6 +45,7 @@ func warn(pr *api.Presenter, cmd command.Command, doubts []*reason.Reason, out *
 	}
 	warnOfRounding(pr, cmd, out)
 	warnOfSale(pr, cmd, out)
+	warnOfCancelling(pr, cmd, out)
 	warnOfKeys(pr, cmd, out)
 	out.Warnings = append(out.Warnings, booksapi.TableWarnings(pr, cmd)...)
 	warnOfDays(pr, doubts, out)
@@ -219,6 +220,19 @@ func warnOfSale(pr *api.Presenter, cmd command.Command, out *api.CommandResult) 
 		}
 	}
 	out.Warnings = api.AppendEach(out.Warnings, all, pr.Localize)
+}
+
+// warnOfCancelling says that the invoices of a cancelled order are still owed.
+func warnOfCancelling(pr *api.Presenter, cmd command.Command, out *api.CommandResult) {
+	cancel, ok := cmd.(orders.CancelOrder)
+	if !ok {
+		return
+	}
+	o, _ := orders.FindOrder(pr.State, cancel.Order) // the command has found it
+	if bill, _ := pr.State.Orders.BillOf(o.ID); bill.Total > 0 {
+		why := reason.New("invoice/outlasts-order", o.Supplier, reason.Amount{N: bill.Total, Unit: o.Unit})
+		out.Warnings = append(out.Warnings, pr.Localize(why))
+	}
 }
 
 // warnOfKeys says what a command means for sealed texts and their keys, in a co-op that has any.

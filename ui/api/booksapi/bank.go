@@ -16,6 +16,7 @@ import (
 	"coop/node/service/accounts"
 	"coop/node/service/banking"
 	"coop/node/service/banking/reconcile"
+	"coop/node/service/books"
 	"coop/node/service/debts"
 	"coop/node/service/people"
 	"coop/node/service/work"
@@ -38,6 +39,8 @@ type (
 		Wages   []Unpaid       `json:"wages,omitempty"`   // the pay and deductions to transfer
 		Credits []SupplierDebt `json:"credits,omitempty"` // clients who have paid more than they owe
 		Leavers []LeaverCredit `json:"leavers,omitempty"` // former members whose credit can be paid out
+
+		Unapproved []Unpaid `json:"unapproved,omitempty"` // what suppliers leaves out until a cost is approved
 	}
 
 	// LeaverCredit is what the co-op can transfer to a former member.
@@ -85,6 +88,8 @@ type (
 
 		Died bool `json:"died,omitempty"` // whether they have died since, so that the money goes to their estate
 		Sent bool `json:"sent,omitempty"` // whether an entry that awaits its second signature pays it
+
+		Owed string `json:"owed,omitempty"` // what they are still asked to pay for orders
 	}
 
 	// SupplierDebt is the amount owed to a supplier.
@@ -177,16 +182,23 @@ func getBank(pr *api.Presenter, _ api.Nothing) (BankResponse, error) {
 	}
 	for id, p := range pr.State.Bank.Payouts.All() {
 		sent := debts.IsPayoutSent(pr.State, id)
-		out.Payouts = append(out.Payouts, Payout{
+		payout := Payout{
 			ID: id, Who: pr.Who(p.Member), Amount: pr.FormatAmount(p.Amount, p.Unit), Unit: p.Unit,
 			Time: time.UnixMilli(pr.SortableTime(p.Time)).UTC(), Reference: reconcile.Reference(p.Member),
 			MayDecline: signers.MayDecline(pr.Me.ID, p) && !sent, Died: hasDied(pr, p.Member), Sent: sent,
-		})
+		}
+		if n := books.OwedForOrders(pr.View, ledger.AccountKey{Unit: p.Unit, Owner: p.Member}); n > 0 {
+			payout.Owed = pr.FormatAmount(n, p.Unit)
+		}
+		out.Payouts = append(out.Payouts, payout)
 	}
 	slices.SortStableFunc(out.Payouts, func(a, b Payout) int { return a.Time.Compare(b.Time) })
 	for _, debt := range banking.SuppliersToPay(pr.View) {
 		owed := pr.AmountOf(debt.Amount.N, debt.Amount.Unit)
 		out.Suppliers = append(out.Suppliers, SupplierDebt{pr.Who(debt.Supplier), owed.Amount, owed.Unit})
+	}
+	for _, u := range debts.Unapproved(pr.View) {
+		out.Unapproved = append(out.Unapproved, presentUnpaid(pr, u))
 	}
 	for _, c := range work.Clients(pr.View) {
 		if n := pr.State.Ledger.Account(ledger.AccountKey{Unit: c.Unit, Owner: c.ID}).Balance; n > 0 && !c.Archived {
@@ -195,6 +207,11 @@ func getBank(pr *api.Presenter, _ api.Nothing) (BankResponse, error) {
 	}
 	out.Leavers = leaverCredits(pr)
 	return out, nil
+}
+
+// IsUnapproved reports whether u should not be transferred until a cost is approved.
+func (r BankResponse) IsUnapproved(u Unpaid) bool {
+	return slices.ContainsFunc(r.Unapproved, func(o Unpaid) bool { return o.ID == u.ID })
 }
 
 // PayoutsToSend returns the payouts that no entry pays yet.
@@ -357,7 +374,7 @@ func describeBankEntry(
 // overpaysSupplier reports whether the line k pays a supplier who, with it, has received more than they invoiced.
 // Reports show that excess as an asset.
 func overpaysSupplier(pr *api.Presenter, k bank.Key, other ledger.AccountKey) bool {
-	owed := pr.State.Ledger.Account(other).Balance
+	owed := debts.OwedTo(pr.State, other.Unit, other.Owner)
 	if l, _ := pr.State.Bank.Line(k); !l.Posted || l.Versions[0].Other != other.Owner {
 		owed += k.Amount
 	}

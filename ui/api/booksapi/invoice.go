@@ -95,12 +95,13 @@ type (
 	InvoicesResponse struct {
 		Invoices []Invoice   `json:"invoices"`
 		Next     string      `json:"next,omitempty"`
-		Owed     *api.Amount `json:"owed,omitempty"` // the balance of the supplier's account, if one was selected
+		Owed     *api.Amount `json:"owed,omitempty"` // the balance with the supplier, if one was selected
 		// the suppliers and customers whose balances are not zero, by name
 		Unpaid []PartyBalance `json:"unpaid,omitempty"`
 	}
 
-	// PartyBalance is the co-op's debt to a supplier or customer. It is negative if they owe the co-op.
+	// PartyBalance is the co-op's debt to a supplier or customer. It is negative if they owe the co-op. It
+	// leaves out the invoices that wait for approval, and what was paid for them.
 	PartyBalance struct {
 		Who api.Who `json:"who"`
 		api.Amount
@@ -191,6 +192,9 @@ func presentInvoice(pr *api.Presenter, in invoice.Invoice) Invoice {
 		o, _ := pr.State.Orders.Orders.Get(p.Order)
 		out.Orders = append(out.Orders, InvoicePart{o.ID, o.Title, invoiceAmounts(pr, p.Amounts, in.Unit)})
 		numbers[o.ID] = o.Number
+		if !in.Withdrawn && pr.State.Allowances.Held(o.ID, in.Supplier) > 0 {
+			out.Unapproved = true
+		}
 	}
 	slices.SortFunc(out.Orders, func(a, b InvoicePart) int { return cmp.Compare(numbers[a.Order], numbers[b.Order]) })
 	return out
@@ -225,8 +229,16 @@ func listInvoices(pr *api.Presenter, q InvoicesRequest) (out InvoicesResponse, e
 	return out, err
 }
 
+// InvoicesOf returns the invoices and credit notes that cover an order and are not withdrawn.
+func InvoicesOf(pr *api.Presenter, order record.ID) (all []Invoice) {
+	for in := range pr.State.Invoices.Of(order) {
+		all = append(all, presentInvoice(pr, in))
+	}
+	return all
+}
+
 func partyBalance(pr *api.Presenter, party record.ID, unit string) PartyBalance {
-	owed := pr.State.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: party}).Balance
+	owed := debts.ApprovedDebt(pr.View, ledger.AccountKey{Unit: unit, Owner: party})
 	return PartyBalance{pr.Who(party), pr.AmountOf(owed, unit)}
 }
 
@@ -239,7 +251,7 @@ func unpaidParties(pr *api.Presenter, only record.ID) (all []PartyBalance) {
 	owedForJobs := map[string]int64{}
 	for id, o := range pr.State.Ledger.CurrentOwners() {
 		selected := o.Kind == ledger.OwnerSupplier && cmp.Or(only, id) == id
-		switch balance := pr.State.Ledger.Account(ledger.AccountKey{Unit: o.Unit, Owner: id}).Balance; {
+		switch balance := debts.ApprovedDebt(pr.View, ledger.AccountKey{Unit: o.Unit, Owner: id}); {
 		case !selected || balance == 0:
 		case balance < 0 && only != id && pr.State.Ledger.IsJobAccount(id):
 			owedForJobs[o.Unit] += balance

@@ -19,7 +19,7 @@ import (
 // Waiting sums up one kind of thing that a report leaves out, because it waits for a signature or a confirmation. It
 // has an amount for each of the report's figures that would change.
 type Waiting struct {
-	// bank, entry, correction, invoice, cost, claim, pay, slip, payment or unconfirmed
+	// bank, entry, correction, invoice, cost, claim, pay, slip, payment, owed or unconfirmed
 	Kind     string         `json:"kind"`
 	Count    int            `json:"count"`
 	Unit     string         `json:"unit"`
@@ -87,6 +87,7 @@ func nameWaiting(kind report.WaitingKind, count int) *reason.Reason {
 		report.WaitingPay:         reason.New("waiting/pay", count),
 		report.WaitingSlip:        reason.New("waiting/slip", count),
 		report.WaitingPayment:     reason.New("waiting/payment", count),
+		report.WaitingOwed:        reason.New("waiting/owed", count),
 		report.WaitingUnconfirmed: reason.New("waiting/unconfirmed", count),
 	}[kind]
 }

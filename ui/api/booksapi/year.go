@@ -82,7 +82,8 @@ type (
 
 	// YearGap is something that a year's accounts still lack.
 	YearGap struct {
-		// reconcile, unsigned, suspense, transfer, category, entry, claim, cost, order, period, pending or duplicate
+		// reconcile, unsigned, suspense, transfer, category, entry, claim, cost, order, owed, period, pending or
+		// duplicate
 		Kind  string         `json:"kind"`
 		What  *api.Localized `json:"what"`
 		ID    *record.ID     `json:"id,omitempty"`    // the account, entry, claim, invoice, order or period
@@ -128,7 +129,7 @@ var lackNames = map[string]*reason.Reason{
 	years.GapUnbilled: reason.New("lack/unbilled"),
 	years.GapClaim:    reason.New("lack/claim"), years.GapCost: reason.New("lack/cost"),
 	years.GapOrder: reason.New("lack/order"), years.GapPeriod: reason.New("lack/period"),
-	years.GapPending: reason.New("lack/pending"),
+	years.GapPending: reason.New("lack/pending"), years.GapOwed: reason.New("lack/owed"),
 }
 
 // standingSignatures returns the signatures of a year that stand, with their reservations.

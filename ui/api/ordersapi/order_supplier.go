@@ -12,6 +12,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/node/command"
 	"coop/node/service"
+	"coop/node/service/debts"
 	"coop/node/service/orders"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -124,7 +125,7 @@ type (
 )
 
 func describeSupplier(pr *api.Presenter, s order.Supplier) Supplier {
-	owed := pr.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
+	owed := debts.ApprovedDebt(pr.View, ledger.AccountKey{Unit: s.Unit, Owner: s.ID})
 	_, note := orders.SupplierNote(pr.State, s.ID)
 	_, email := orders.SupplierEmail(pr.State, s.ID)
 	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), api.OptionalTime(s.Updated), pr.FormatAmount(owed, s.Unit),

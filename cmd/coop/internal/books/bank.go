@@ -2,6 +2,7 @@ package books
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -140,6 +141,9 @@ func printBankDue(t *cli.Terminal, out booksapi.BankResponse, known booksapi.Ban
 	for _, p := range out.PayoutsToSend() {
 		rows = append(rows, []string{t.ID(p.ID.String()), cli.Line(p.Who.Name), t.Amount(p.Amount, p.Unit), p.Reference,
 			ibanOf(p.Who, p.Died)})
+		if p.Owed != "" {
+			t.Note("%s is still asked to pay %s for orders", cli.Line(p.Who.Name), t.Sum(p.Owed, p.Unit))
+		}
 	}
 	for _, l := range out.Leavers {
 		rows = append(rows, []string{t.ID(l.Who.ID.String()), cli.Line(l.Who.Name), t.Amount(l.Amount, l.Unit),
@@ -147,6 +151,10 @@ func printBankDue(t *cli.Terminal, out booksapi.BankResponse, known booksapi.Ban
 	}
 	for _, s := range out.Suppliers {
 		rows = append(rows, []string{t.ID(s.Who.ID.String()), cli.Line(s.Who.Name), t.Amount(s.Amount, s.Unit), "", ""})
+	}
+	for _, u := range out.Unapproved {
+		due := t.Sum(strings.TrimPrefix(u.Due, "-"), u.Unit)
+		t.Note("%s: pay %s once a second person has approved it", cli.Line(u.What.Text), due)
 	}
 	for _, c := range out.Credits {
 		t.Note("%s is %s in credit, which counts towards their next invoice unless you refund it",

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/invoice"
-	"coop/crdt/rules/ledger"
 	"coop/node/format/statement"
 	"coop/node/service/banking/reconcile/internal/names"
 	"coop/node/service/debts"
@@ -58,7 +57,7 @@ func (m *Matcher) unposted(v invoice.Invoice) (sum int64) {
 // unpaidSums returns the totals of consecutive invoices among those that seem unpaid. Those are the latest ones, as
 // far back as they are needed to explain what the supplier is owed.
 func (m *Matcher) unpaidSums(supplier record.ID, entered []enteredInvoice) (sums []int64) {
-	owed := m.state.Ledger.Account(ledger.AccountKey{Unit: m.unit, Owner: supplier}).Balance
+	owed := debts.OwedTo(m.state, m.unit, supplier)
 	for _, v := range entered {
 		owed += v.unposted
 	}

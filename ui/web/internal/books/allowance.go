@@ -47,6 +47,21 @@ type costsPage struct {
 type costRow struct {
 	booksapi.Cost
 	Changed string // see changedInvoice
+
+	// A waiting cost of an order's supplier has what explains its amount.
+	Invoices []booksapi.Invoice
+	Summary  *booksapi.InvoiceSummary
+}
+
+func waitingCostRow(pr *api.Presenter, c booksapi.Cost) costRow {
+	row := costRow{Cost: c}
+	stored, _ := pr.State.Allowances.Costs.Get(c.ID)
+	if o, ok := pr.State.Orders.Orders.Get(stored.Cause); ok && stored.To == o.Supplier {
+		row.Invoices = booksapi.InvoicesOf(pr, o.ID)
+		row.Summary = new(booksapi.PresentInvoiceSummary(pr, o.ID))
+		row.Summary.Held = nil // that is the cost itself
+	}
+	return row
 }
 
 // changedInvoice returns the ID of the [orders.ChangedInvoice] of a cost, or "".
@@ -68,12 +83,12 @@ func showCosts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	for _, c := range open.Costs {
 		switch {
 		case c.Status == "waiting":
-			d.Waiting = append(d.Waiting, costRow{Cost: c})
+			d.Waiting = append(d.Waiting, waitingCostRow(pr, c))
 			continue
 		case c.Remaining != "" && !kit.IsNonzero(c.Remaining):
 			d.HasTakenBack = true
 		default:
-			d.Spent = append(d.Spent, costRow{c, changedInvoice(pr, c)})
+			d.Spent = append(d.Spent, costRow{Cost: c, Changed: changedInvoice(pr, c)})
 		}
 		if c.MayApprove {
 			d.Approvable += shown[c.ID] + " "

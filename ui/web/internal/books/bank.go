@@ -164,7 +164,7 @@ func (d *bankPage) place(u booksapi.Unpaid) {
 	case u.Sent:
 		d.Wages = slices.DeleteFunc(d.Wages, func(w booksapi.Unpaid) bool { return w.ID == u.ID })
 	case slices.Contains([]string{"payout", "sale", "dues", "wage"}, u.Kind), slices.ContainsFunc(d.Leavers, isPaidOut):
-	case kit.ToFloat(u.Due) < 0 && slices.ContainsFunc(d.Suppliers, isOwed):
+	case kit.ToFloat(u.Due) < 0 && slices.ContainsFunc(d.Suppliers, isOwed) && !d.IsUnapproved(u):
 		d.Bills[u.Who.ID] = append(d.Bills[u.Who.ID], u)
 	default:
 		d.Unpaid = append(d.Unpaid, u)

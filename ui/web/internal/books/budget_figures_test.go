@@ -304,6 +304,29 @@ func (p *budgetPlay) owedToSupplier() int64 {
 	return 0
 }
 
+// dueToSupplier returns the supplier's balance, as if the invoices that wait for approval and their payments did not
+// exist.
+func (p *budgetPlay) dueToSupplier() (due int64) {
+	s := p.state()
+	unpaid := map[record.ID]int64{}
+	for _, u := range askAs(p.ana, booksapi.UnpaidRoute, api.Nothing{}).Unpaid {
+		unpaid[u.ID] = -centsOf(u.Due)
+	}
+	for k, versions := range s.Bank.Waiting.All() {
+		for _, paid := range s.Bank.SignedPurpose(k, versions[0].By).Pays {
+			unpaid[paid.Debt] += paid.Amount
+		}
+	}
+	var supplier record.ID
+	for v := range s.Invoices.From(record.ID{}) {
+		supplier = v.Supplier
+		if waiting := p.waitingFor(&playedPurchase{id: v.ID}); waiting > 0 && !v.Withdrawn {
+			due += waiting - max(0, unpaid[v.ID])
+		}
+	}
+	return max(0, due+p.balance(supplier)-p.sentTo(supplier))
+}
+
 func (p *budgetPlay) want(figure string, got, want int64) {
 	p.t.Helper()
 	if got != want {
@@ -390,7 +413,7 @@ func (p *budgetPlay) checkStillToPay() {
 	page := webtest.MainText(p.pages.Get("/books/bank"))
 	p.want("payouts on Bank and cash", sumOnPage(page, `Payout to Cy%s`), payouts)
 	p.want("claims on Bank and cash", sumOnPage(page, `Parts[^€]{0,8}−%s`), claims)
-	p.want("the supplier on Bank and cash", sumOnPage(page, `Meier%s Owed to this supplier`), p.owedToSupplier())
+	p.want("the supplier on Bank and cash", sumOnPage(page, `Meier%s Owed to this supplier`), p.dueToSupplier())
 
 	due := askAs(p.ana, booksapi.BankRoute, api.Nothing{})
 	offered := map[string]int64{}
@@ -406,7 +429,7 @@ func (p *budgetPlay) checkStillToPay() {
 		}
 	}
 	p.want("payouts that are due", offered["due payout"], payouts)
-	p.want("suppliers that are due", offered["due supplier"], p.owedToSupplier())
+	p.want("suppliers that are due", offered["due supplier"], p.dueToSupplier())
 	p.want("unpaid payouts", offered["payout"], payouts)
 	p.want("unpaid claims", offered["claim"], claims)
 

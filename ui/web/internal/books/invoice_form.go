@@ -3,7 +3,6 @@ package books
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -59,7 +58,7 @@ type invoiceForm struct {
 // invoiceOrderChoice is an order that the form offers.
 type invoiceOrderChoice struct {
 	order.Order
-	Opened   time.Time
+	Day      string // see [orders.DayOf]
 	Estimate string
 	Covered  bool // whether it is selected at first
 }
@@ -181,6 +180,6 @@ func (f *invoiceForm) fillParty(pr *api.Presenter, r *kit.Request) error {
 func (f *invoiceForm) offer(pr *api.Presenter, o order.Order, covered bool) {
 	unit, _ := pr.State.People.Unit(o.Unit)
 	estimate := ledger.FormatAmount(orders.EstimateOf(pr.State, o), unit)
-	f.Orders = append(f.Orders, invoiceOrderChoice{o, time.UnixMilli(o.Time), estimate, covered})
+	f.Orders = append(f.Orders, invoiceOrderChoice{o, orders.DayOf(pr.State, o).String(), estimate, covered})
 	f.Shared = f.Shared || !o.Status.Final()
 }

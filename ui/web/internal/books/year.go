@@ -58,6 +58,8 @@ func (f booksHelpers) GapPath(d yearPage, g booksapi.YearGap) string {
 		return taxPath + "?" + url.Values{"first": {d.First}, "last": {d.Last}}.Encode()
 	case g.Kind == years.GapDues && g.About == nil:
 		return "/books/leavers"
+	case g.Kind == years.GapOwed:
+		return "/owed"
 	case g.Kind == years.GapCost:
 		return costsPath
 	case g.Kind == years.GapUnbilled && g.What.Code == "gap/unbilled-jobs":

@@ -26,8 +26,9 @@ type ordersPage struct {
 	Active, Past []ordersapi.Order
 	Next         string // the cursor of the next page of past orders
 	MayManage    bool
-	Repeating    []ordersapi.Order  // the latest order of each repeating one
-	Unsaved      map[record.ID]bool // the orders in which the basket has unsaved changes
+	Repeating    []ordersapi.Order    // the latest order of each repeating one
+	Unsaved      map[record.ID]bool   // the orders in which the basket has unsaved changes
+	Days         map[record.ID]string // of the past orders; see [orders.DayOf]
 	HasPickups   bool
 	HasDates     bool // whether a deadline or a pickup is coming
 }
@@ -44,6 +45,11 @@ func listOrders(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	d.Past = slices.DeleteFunc(all.Orders, func(o ordersapi.Order) bool {
 		return slices.ContainsFunc(d.Active, func(a ordersapi.Order) bool { return a.ID == o.ID })
 	})
+	d.Days = map[record.ID]string{}
+	for _, past := range d.Past {
+		o, _ := pr.State.Orders.Orders.Get(past.ID)
+		d.Days[o.ID] = orders.DayOf(pr.State, o).String()
+	}
 	d.Unsaved = map[record.ID]bool{}
 	for o := range pr.State.Orders.Active() {
 		d.Unsaved[o.ID] = hasUnsaved(pr, r, o)

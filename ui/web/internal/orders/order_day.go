@@ -24,6 +24,7 @@ type supplyDayPage struct {
 	HasTax bool
 
 	Sales, Cost, Margin string       // for the goods of these orders, with tax
+	StillOwed           string       // what members are asked to accept, which Sales and Margin leave out
 	ToCharge            string       // what settling the delivered orders takes from the members' accounts
 	Unconfirmed, Unpaid string       // customers' money without which settling would use the buyer's allowance
 	Held                []*api.Error // the costs that wait for approval, or would after settling
@@ -184,11 +185,12 @@ func (d *supplyDayPage) format(pr *api.Presenter, n int64) string {
 // addMargin compares what members and customers are charged with what the suppliers get. It leaves out what customers
 // take from the shelf or from other days, because the cost of that is not among these orders.
 func (d *supplyDayPage) addMargin(pr *api.Presenter, list []order.Order) {
-	var sales, cost int64
+	var sales, cost, owed int64
 	included := map[record.ID]bool{}
 	for i, o := range list {
 		s := orders.SummarizeOrder(&pr.State.Acts, o)
 		sales, cost, included[o.ID] = sales+s.Members, cost+s.Supplier, true
+		owed -= s.Owed
 		d.Orders[i].Cost, d.Orders[i].NeedsInvoice = d.format(pr, s.Supplier),
 			!s.Invoiced && s.Estimate > 0 && o.Supplier != record.ID{}
 		if d.HasTax && d.Orders[i].NeedsInvoice {
@@ -209,6 +211,7 @@ func (d *supplyDayPage) addMargin(pr *api.Presenter, list []order.Order) {
 		}
 	}
 	d.Sales, d.Cost, d.Margin = d.format(pr, sales), d.format(pr, cost), d.format(pr, sales-cost)
+	d.StillOwed = d.format(pr, owed)
 }
 
 // trySettling finds out whether settling now would be a cost of the buyer's, and which payments would lower that.

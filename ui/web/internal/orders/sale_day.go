@@ -31,12 +31,14 @@ type dayPage struct {
 	Whole     bool                 // whether it has all orders of the day
 	Ticks     map[record.ID]bool   // the members who can be ticked
 	Amounts   map[record.ID]string // what each member pays for the goods that have arrived
+	Owed      map[record.ID]string // what they are asked to accept beyond that, if anything
 }
 
 // addAmounts sums what each member is charged for the orders that are delivered or settled.
 func (d *dayPage) addAmounts(pr *api.Presenter, orders ...ordersapi.OrderResponse) {
 	unit, _ := pr.State.People.Unit(d.Order.Unit)
 	sums := map[record.ID]int64{}
+	owed := map[record.ID]int64{}
 	for _, o := range orders {
 		if o.Status != order.Delivered.String() && o.Status != order.Settled.String() {
 			continue
@@ -44,11 +46,18 @@ func (d *dayPage) addAmounts(pr *api.Presenter, orders ...ordersapi.OrderRespons
 		for _, m := range o.Members {
 			charge, _ := ledger.ParseAmount(cmp.Or(m.Net, m.Charge), unit) // the presenter formatted it
 			sums[m.Who.ID] += charge
+			if n, _ := ledger.ParseAmount(m.StillOwed(), unit); n > 0 {
+				owed[m.Who.ID] += n
+			}
 		}
 	}
 	d.Amounts = map[record.ID]string{}
 	for id, sum := range sums {
 		d.Amounts[id] = ledger.FormatAmount(sum, unit)
+	}
+	d.Owed = map[record.ID]string{}
+	for id, sum := range owed {
+		d.Owed[id] = ledger.FormatAmount(sum, unit)
 	}
 }
 
