@@ -18,6 +18,9 @@ func askToPay(v *view.View, debt debts.SupplierDebt) *reason.Reason {
 	if held.N > 0 {
 		return reason.New("task/review-supplier", debt.Supplier, debt.Amount, held)
 	}
+	if v.State.Ledger.IsJobAccount(debt.Supplier) {
+		return reason.New("task/refund-job", debt.Supplier, debt.Amount)
+	}
 	return reason.New("task/pay-supplier", debt.Supplier, debt.Amount)
 }
 

@@ -97,6 +97,7 @@ type (
 		Who    api.Who `json:"who"`
 		Amount string  `json:"amount"`
 		Unit   string  `json:"unit"`
+		IsJob  bool    `json:"is_job,omitempty"` // whether it is a refund to the customer of a booked job
 	}
 
 	// BankEntriesRequest requests an account's entries. The page applies to Waiting and Posted together, in that order.
@@ -195,14 +196,16 @@ func getBank(pr *api.Presenter, _ api.Nothing) (BankResponse, error) {
 	slices.SortStableFunc(out.Payouts, func(a, b Payout) int { return a.Time.Compare(b.Time) })
 	for _, debt := range banking.SuppliersToPay(pr.View) {
 		owed := pr.AmountOf(debt.Amount.N, debt.Amount.Unit)
-		out.Suppliers = append(out.Suppliers, SupplierDebt{pr.Who(debt.Supplier), owed.Amount, owed.Unit})
+		isJob := pr.State.Ledger.IsJobAccount(debt.Supplier)
+		out.Suppliers = append(out.Suppliers, SupplierDebt{pr.Who(debt.Supplier), owed.Amount, owed.Unit, isJob})
 	}
 	for _, u := range debts.Unapproved(pr.View) {
 		out.Unapproved = append(out.Unapproved, presentUnpaid(pr, u))
 	}
 	for _, c := range work.Clients(pr.View) {
 		if n := pr.State.Ledger.Account(ledger.AccountKey{Unit: c.Unit, Owner: c.ID}).Balance; n > 0 && !c.Archived {
-			out.Credits = append(out.Credits, SupplierDebt{pr.Who(c.ID), pr.FormatAmount(n, c.Unit), c.Unit})
+			credit := SupplierDebt{Who: pr.Who(c.ID), Amount: pr.FormatAmount(n, c.Unit), Unit: c.Unit}
+			out.Credits = append(out.Credits, credit)
 		}
 	}
 	out.Leavers = leaverCredits(pr)

@@ -105,6 +105,7 @@ type (
 	PartyBalance struct {
 		Who api.Who `json:"who"`
 		api.Amount
+		IsJob bool `json:"is_job,omitempty"` // whether it is that of a booked job's customer
 	}
 
 	// InvoiceResponse is an invoice in full.
@@ -239,7 +240,7 @@ func InvoicesOf(pr *api.Presenter, order record.ID) (all []Invoice) {
 
 func partyBalance(pr *api.Presenter, party record.ID, unit string) PartyBalance {
 	owed := debts.ApprovedDebt(pr.View, ledger.AccountKey{Unit: unit, Owner: party})
-	return PartyBalance{pr.Who(party), pr.AmountOf(owed, unit)}
+	return PartyBalance{pr.Who(party), pr.AmountOf(owed, unit), pr.State.Ledger.IsJobAccount(party)}
 }
 
 // IsSum reports whether b is what all booked jobs owe, and not the balance of one account.
@@ -261,7 +262,7 @@ func unpaidParties(pr *api.Presenter, only record.ID) (all []PartyBalance) {
 	}
 	for _, unit := range slices.Sorted(maps.Keys(owedForJobs)) {
 		jobs := api.Who{Name: api.Heading(pr.Speaker, reason.New("billing/job-accounts"))}
-		all = append(all, PartyBalance{jobs, pr.AmountOf(owedForJobs[unit], unit)})
+		all = append(all, PartyBalance{Who: jobs, Amount: pr.AmountOf(owedForJobs[unit], unit)})
 	}
 	slices.SortStableFunc(all, func(a, b PartyBalance) int { return api.CompareNames(a.Who, b.Who) })
 	return all
