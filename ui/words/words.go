@@ -13,6 +13,7 @@
 //	;    a list with one item per line, and each nested message with its hint
 //	t    a keyword such as "declined", translated
 //	c    the reading of a clock, with its full date even if that is "today"
+//	m    a date and a time without a preposition, for use after "until" or "since"
 //	d    a day without its time; also a day or a month that is given as text, see [Language.SpellDate]
 //	n    a decimal number with the language's decimal mark
 //
@@ -163,7 +164,7 @@ func (s Speaker) place(place string, args []reason.Arg) string {
 		return s.Language.Period(from, until)
 	}
 	number, nouns, counts := strings.Cut(place, " ")
-	digits := strings.TrimRight(number, "q#!.,_;tndc")
+	digits := strings.TrimRight(number, "q#!.,_;tndcm")
 	i, err := strconv.Atoi(digits)
 	if err != nil || i >= len(args) {
 		return "{" + place + "}"
@@ -226,6 +227,8 @@ func (s Speaker) marked(a reason.Arg, marks string) string {
 		return s.Language.SpellDate(s.Arg(a))
 	case "c":
 		return s.Language.Time("on 2 January 2006 at 15:04", s.Language.local(time.UnixMilli(a.Number())))
+	case "m":
+		return s.Language.Time("2 January 2006, 15:04", s.Language.local(time.UnixMilli(a.Number())))
 	case "n":
 		return s.Language.Number(s.Arg(a))
 	case "#":

@@ -27,6 +27,7 @@ func TestPlaceholdersTakeEveryKindOfArgument(t *testing.T) {
 	}{
 		"{0} and {1}":         {"x and 7", []any{"x", 7}},
 		"until {0d}":          {"until 5 March 2031", []any{time.Date(2031, 3, 5, 12, 0, 0, 0, time.Local)}},
+		"until {0m}":          {"until 5 March 2031, 12:00", []any{time.Date(2031, 3, 5, 12, 0, 0, 0, time.Local)}},
 		"{0q}":                {`"a b"`, []any{"a b"}},
 		"{0 day days}":        {"1 day", []any{1}},
 		"{0 day days} ":       {"3 days ", []any{3}},
