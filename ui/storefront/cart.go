@@ -90,11 +90,11 @@ func (c cart) save(w http.ResponseWriter, r *http.Request) bool {
 	return true
 }
 
-// fill returns lines with the quantities in c.
+// fill returns lines with the quantities in c. It leaves services as they are, because their pages add a booking.
 func (c cart) fill(lines []line) []line {
 	lines = slices.Clone(lines)
 	for i, l := range lines {
-		if v, key := url.Values(c), l.CartKey; v.Has("q-" + key) {
+		if v, key := url.Values(c), l.CartKey; v.Has("q-"+key) && l.Service == nil {
 			l.Quantity, l.From, l.Until, l.InCart = v.Get("q-"+key), v.Get("from-"+key), v.Get("until-"+key), true
 			lines[i] = l
 		}

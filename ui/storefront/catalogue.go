@@ -47,6 +47,9 @@ func (s *Site) addProducts(photos Photos) {
 		l.Quantity = l.usualQuantity()
 		p.Lines = []line{l}
 		s.addPage("product", p)
+		if l.Service != nil {
+			s.addRepeats(l.product)
+		}
 	}
 	s.addCatalogue(indexFile, all)
 	for _, d := range s.days {

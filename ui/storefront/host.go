@@ -90,7 +90,10 @@ func (s *Site) serveCart(w http.ResponseWriter, r *http.Request, c cart, form ur
 	request, p := s.readValues(form, time.Now())
 	p.Title, p.Form.Name.Problem, p.Form.Contact.Problem = s.language.Say("Your cart"), "", ""
 	p.Form.Problem = cmp.Or(problem, p.Notice)
-	for _, l := range p.Lines {
+	for n, l := range p.Lines {
+		if l.From == "" { // a service that was just added
+			p.Lines[n].StartProblem = ""
+		}
 		for i := range l.Addresses {
 			l.Addresses[i].Problem = ""
 		}
@@ -135,6 +138,11 @@ func (s *Site) serveForm(w http.ResponseWriter, r *http.Request, h Host, c cart)
 		}
 		form.Set("go", to)
 	}
+	var problem string
+	if form.Has("book") {
+		problem = s.addBooking(form, c)
+		form.Set("go", cartFile)
+	}
 	if !form.Has("go") || unread != nil {
 		s.serveOrder(w, r, h, string(body), unread, c)
 		return
@@ -146,9 +154,9 @@ func (s *Site) serveForm(w http.ResponseWriter, r *http.Request, h Host, c cart)
 	case !next.save(w, r):
 		s.serveCart(w, r, c, url.Values{},
 			s.language.Say("This order is too long. Shorten the note or choose fewer products."))
-	case form.Has("name"): // a redirect would lose what was typed
+	case form.Has("name") || problem != "": // a redirect would lose what was typed
 		maps.DeleteFunc(form, func(name string, _ []string) bool { return !isDetail(name) })
-		s.serveCart(w, r, next, form, "")
+		s.serveCart(w, r, next, form, problem)
 	case !known || changed.hasProblems():
 		http.Redirect(w, r, cartFile, http.StatusSeeOther)
 	case s.products[key] != nil:

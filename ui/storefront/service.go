@@ -14,14 +14,17 @@ import (
 	"coop/node/service/sales"
 	"coop/node/service/work"
 	"coop/node/view"
+	"coop/ui/api/ordersapi"
 )
 
 // A service is in the cart like any product. Its field q-KEY has the length if its price is for an hour, and from-KEY
 // has the start. Its addresses are personal, so they are only in the order form and never in the cookie.
+// A cart can have a service several times, each under its own key; see [repeatKey].
 
 const (
 	maxBookingCount = 100 // of a service that is priced by the piece
 	maxAddressRunes = 200
+	maxRepeats      = 5 // bookings of one service in a cart
 
 	startLayout = "2006-01-02T15:04"
 	billToField = "bill-to"
@@ -49,6 +52,46 @@ type option struct {
 type startDay struct {
 	Label   string
 	Options []option
+}
+
+// repeatKey returns the cart key for one of the bookings of a service, counted from 1.
+func (p *product) repeatKey(n int) string {
+	if n == 1 {
+		return p.Key
+	}
+	return p.Key + "." + strconv.Itoa(n)
+}
+
+// addRepeats makes a service known under each of its further cart keys.
+func (s *Site) addRepeats(p *product) {
+	for n := 2; n <= maxRepeats; n++ {
+		repeat := *p
+		repeat.CartKey = p.repeatKey(n)
+		s.products[repeat.CartKey] = &repeat
+	}
+}
+
+// addBooking puts the service that a form's button adds into the form, under a key that neither it nor the cart uses.
+// The service's own page posts a quantity and a start, and the cart's page does not. It returns a problem, or "".
+func (s *Site) addBooking(form url.Values, c cart) (problem string) {
+	p := s.products[form.Get("service")]
+	if p == nil || p.Service == nil {
+		return s.language.Say("A product is no longer available, so we removed it. Please check your order.")
+	}
+	quantity, start := p.usualQuantity(), ""
+	if form.Get("book") == "chosen" {
+		quantity, start = form.Get("q-"+p.Key), form.Get("from-"+p.Key)
+		form.Del("q-" + p.Key)
+	}
+	for n := 1; n <= maxRepeats; n++ {
+		if key := p.repeatKey(n); !form.Has("q-"+key) && c["q-"+key] == nil {
+			form.Set("q-"+key, quantity)
+			form.Set("from-"+key, start)
+			return ""
+		}
+	}
+	return s.language.Say("You can book a service up to {0} times at once. Please send these first.",
+		strconv.Itoa(maxRepeats))
 }
 
 // leastLength returns the shortest booking of a service. One that is priced by the piece always takes that long.
@@ -227,6 +270,13 @@ func (p page) HasServices() bool {
 // HasGoods reports whether anything else is.
 func (p page) HasGoods() bool {
 	return slices.ContainsFunc(p.Lines, func(l line) bool { return l.Service == nil })
+}
+
+// OpenServices returns the services that have a time to book.
+func (p page) OpenServices() []ordersapi.PublicProduct {
+	return slices.DeleteFunc(slices.Clone(p.Shop.Products), func(x ordersapi.PublicProduct) bool {
+		return x.Service == nil || len(x.Free) == 0
+	})
 }
 
 // OnlyServices reports whether the whole site offers services and nothing else.

@@ -3,6 +3,7 @@ package storefront
 import (
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"reflect"
 	"regexp"
 	"slices"
@@ -108,6 +109,49 @@ func TestEachServiceInACartIsOneBooking(t *testing.T) {
 	}
 	if !reflect.DeepEqual(taken.Bookings, want) || len(taken.Items) != 1 {
 		t.Errorf("took %+v", taken)
+	}
+}
+
+func TestCartHoldsSeveralBookingsOfOneService(t *testing.T) {
+	var taken Request
+	h := Hosted(cleaners(), nil, func(_ *http.Request, r Request) error {
+		taken = r
+		return nil
+	})
+	var cookies []*http.Cookie
+	post := func(body string) string {
+		w, r := httptest.NewRecorder(), httptest.NewRequest("POST", "/order", strings.NewReader(body))
+		for _, c := range cookies {
+			r.AddCookie(c)
+		}
+		h.ServeHTTP(w, r)
+		cookies = w.Result().Cookies()
+		return w.Body.String()
+	}
+	const monday, wednesday = "2099-01-05T08:00", "2099-01-07T11:00"
+	post("book=chosen&service=cargo&q-cargo=1&from-cargo=" + monday)
+	post("book=chosen&service=cargo&q-cargo=2&from-cargo=" + wednesday)
+	const form = "q-cargo=1&from-cargo=" + monday + "&address1-cargo=Mill&address2-cargo=Dock" +
+		"&q-cargo.2=2&from-cargo.2=" + wednesday + "&address1-cargo.2=Farm&address2-cargo.2=Shop" + customer
+	got, _ := url.ParseQuery(cookies[0].Value)
+	if got.Get("from-cargo") != monday || got.Get("from-cargo.2") != wednesday || got.Get("q-cargo") != "1" {
+		t.Errorf("the cart has %v", got)
+	}
+	page := post(form + "&book=another&service=cargo")
+	for _, want := range []string{`name="from-cargo.3"`, `value="Mill"`, `value="Shop"`, "Zelda"} {
+		if !strings.Contains(page, want) {
+			t.Errorf("after adding a third, the cart lacks %s", want)
+		}
+	}
+	for range maxRepeats - 2 {
+		page = post(form + "&book=another&service=cargo")
+	}
+	if !strings.Contains(page, "up to 5 times") {
+		t.Error("a sixth booking is dropped without a word")
+	}
+	post(form)
+	if b := taken.Bookings; len(b) != 2 || b[1].Service != "cargo" || b[1].Quantity != 2 || b[1].Addresses[0] != "Farm" {
+		t.Errorf("took %+v", b)
 	}
 }
 
