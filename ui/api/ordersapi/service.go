@@ -32,7 +32,7 @@ type (
 	OpeningHours struct {
 		Weekdays []string `json:"weekdays"` // such as Monday
 		From     string   `json:"from"`     // a time of day, such as 09:00
-		Until    string   `json:"until"`    // 00:00 is the end of the day
+		Until    string   `json:"until"`    // 24:00 is the end of the day
 	}
 
 	// ServicesResponse lists the services by title, with the withdrawn ones last.
@@ -41,6 +41,9 @@ type (
 		MayPlan  bool      `json:"may_plan"` // whether the user may publish and edit them
 	}
 )
+
+// EndOfDay is the [OpeningHours.Until] of a service that is open until midnight.
+const EndOfDay = "24:00"
 
 // serviceCommands lists the commands for services.
 var serviceCommands = []api.CommandSpec{
@@ -92,6 +95,9 @@ func PresentService(pr *api.Presenter, s client.Service) Service {
 
 func presentOpening(o client.Opening) OpeningHours {
 	out := OpeningHours{From: timeOfDay(o.From), Until: timeOfDay(o.Until)}
+	if o.Until == 24*60 {
+		out.Until = EndOfDay
+	}
 	for day := range 7 {
 		if o.Weekdays&(1<<day) != 0 {
 			out.Weekdays = append(out.Weekdays, time.Weekday((day+1)%7).String())

@@ -78,6 +78,11 @@ func showServiceForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 		return kit.Page{Template: "service", Title: "New service", Data: d, Style: "hours"}, nil
 	}
 	s, err := ordersapi.ServiceRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
+	for i, o := range s.Open {
+		if o.Until == ordersapi.EndOfDay {
+			s.Open[i].Until = "00:00" // a browser's field for a time cannot show 24:00
+		}
+	}
 	d := serviceForm{Service: s, Rates: taxOptions(pr, r, s.Tax)}
 	return kit.Page{Template: "service", Title: "{0}", TitleArg: s.Title, Data: d, Style: "hours"}, err
 }

@@ -70,7 +70,7 @@ func TestOnePagePublishesAService(t *testing.T) {
 	webtest.WantText(t, send(t, ana, "/services/new", "save",
 		"title", "Cargo delivery", "amount", "18.50", "least", "45 min", "notice", "2", "ask-0", "Pickup",
 		"ask-1", "Drop-off", "closes-0", "18:00", "days-1", "Saturday", "opens-1", "20:00", "closes-1", "00:00",
-	), "Cargo delivery", "Monday–Friday, 09:00–18:00", "Saturday, 20:00–00:00", "€18.50")
+	), "Cargo delivery", "Monday–Friday, 09:00–18:00", "Saturday, 20:00–24:00", "€18.50")
 	want := client.Offer{
 		Title: "Cargo delivery", Unit: "euro", Price: 1850, Least: 45, Notice: 120, Addresses: []string{"Pickup", "Drop-off"},
 		Openings: []client.Opening{
