@@ -71,6 +71,7 @@ func (e *entry) setJobReply(reply view.Reply) {
 	if e.Reply.Declined {
 		e.revise()
 	}
+	reply.Overruled = e.Reply.Overruled || (e.Reply.Declined && e.Reply.State != view.ReplyEmailed && !reply.Held)
 	e.Reply = reply
 	e.Reason = ""
 }
@@ -136,7 +137,8 @@ func isToldAhead(s *coop.State, r view.CustomerRequest, committed string) bool {
 
 // noteJobUpdate stores the result of an update about a job.
 func (b *Book) noteJobUpdate(e entry, u Update, result string, now time.Time) error {
-	reply := view.Reply{State: view.ReplyManual, Stage: e.Reply.Stage}
+	reply := view.Reply{State: view.ReplyManual, Stage: e.Reply.Stage, Held: result == updateHeld}
+	reply.Overruled = e.Reply.Overruled
 	switch {
 	case u.ByHand:
 		e.ToldByHand = e.ToldByHand && e.Reply.Stage != u.Stage
@@ -178,6 +180,13 @@ func SealBookings(v *view.View, order view.CustomerRequest, choices []sales.Book
 // isBooking reports whether e has a booking, or a request to cancel one.
 func (e Envelope) isBooking() bool { return e.Seller == sales.Planners }
 
+// isRefused reports whether a planner declined the request in e, or nobody answered it in time.
+func (e Envelope) isRefused() bool { return e.Declined || e.Lapsed }
+
+// isEnded reports whether the last thing that a booking's customer learned is that it is off. A planner may have
+// accepted it offline all the same. The customer may have booked elsewhere, so that job needs a planner's decision.
+func (e Envelope) isEnded() bool { return e.Told == "" && (e.isRefused() || (e.Withdrawn && !e.Kept)) }
+
 // find returns the envelope of a request, or zero.
 func (m *Mailbox) find(id record.ID) Envelope {
 	m.mu.Lock()
@@ -196,7 +205,8 @@ func (m *Mailbox) sendJobUpdate(from record.Key, e Envelope, u Update) (result s
 	if !current {
 		return updateLater, nil
 	}
-	isInvoice := sales.ParseJobStage(u.Stage).BringsInvoice(sales.ParseJobStage(e.Told))
+	stage := sales.ParseJobStage(u.Stage)
+	isInvoice := stage.BringsInvoice(sales.ParseJobStage(e.Told))
 	sent := func(e *Envelope) *int {
 		if isInvoice {
 			return &e.Invoices
@@ -206,8 +216,15 @@ func (m *Mailbox) sendJobUpdate(from record.Key, e Envelope, u Update) (result s
 	allowed := false
 	err = m.update(u.ID, from, func(e *Envelope) {
 		e.Sealed = nil
-		if u.ByHand || e.Told == u.Stage {
+		staysOff := e.isEnded() && stage.Cancelled && !stage.HasInvoice()
+		if u.ByHand || e.Told == u.Stage || staysOff {
 			e.Told, result = u.Stage, updateEmailed
+			return
+		}
+		if e.isEnded() {
+			if e.isRefused() { // otherwise the planners have a request to cancel
+				result = updateHeld
+			}
 			return
 		}
 		if e.Tried != u.Stage {

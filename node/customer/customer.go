@@ -17,6 +17,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/files"
+	"coop/node/view"
 )
 
 const (
@@ -27,7 +28,7 @@ const (
 	maxFileBytes  = 1 << 20
 
 	day          = 24 * time.Hour
-	keptByHost   = 14 * day
+	keptByHost   = view.RequestLifetime
 	keptReceipt  = 45 * day // by the host, from its arrival, unless it has a job
 	keptUnsold   = 30 * day // by a seller, from its arrival
 	keptAfterEnd = 90 * day // by a seller, from the closing of its sale

@@ -44,6 +44,8 @@ type Envelope struct {
 	Failures int    `json:"failures,omitempty"` // how often that was tried
 	Kept     bool   `json:"kept,omitempty"`     // whether a planner declined to cancel it
 	Reason   []byte `json:"reason,omitempty"`   // why a planner declined, encrypted like the receipt
+
+	Withdrawn bool `json:"withdrawn,omitempty"` // whether the customer cancelled it before any answer
 }
 
 func (e Envelope) waitsFor(device record.Key) bool {
@@ -166,7 +168,8 @@ func (m *Mailbox) Expire(now time.Time) {
 	})
 	for i, e := range m.all {
 		if now.Sub(e.Received) > keptByHost && e.Sealed != nil {
-			e.Sealed, e.Lapsed = nil, true
+			e.Sealed = nil
+			e.Lapsed = !e.HasJob
 			if m.folder.write(e.ID, e) == nil {
 				m.all[i] = e
 			}

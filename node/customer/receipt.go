@@ -2,6 +2,7 @@ package customer
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/cipher"
 	"crypto/rand"
 	"crypto/sha256"
@@ -23,6 +24,7 @@ type Receipt struct {
 	Refused   bool // whether a seller declined it, or nobody answered in time
 	Cancelled bool // whether the customer has asked to cancel it
 
+	Ended  bool   // whether the customer of a booking knows that it is off, even if it has a job
 	Kept   bool   // whether a planner declined to cancel it
 	Reason string // why a planner declined it or its cancellation, or ""
 }
@@ -41,7 +43,7 @@ func (e *Envelope) addReceipt(r view.CustomerRequest) {
 	e.Finder, e.Receipt = derive("finder", key), receiptCipher(key).Seal(nil, nil, encode(r), e.ID[:])
 }
 
-// Receipts returns the parts of the order that has a key.
+// Receipts returns the parts of the order that has a key: its goods, and then its bookings by their start.
 func (m *Mailbox) Receipts(key string) (all []Receipt) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -50,7 +52,7 @@ func (m *Mailbox) Receipts(key string) (all []Receipt) {
 		if !bytes.Equal(e.Finder, finder) {
 			continue
 		}
-		r := Receipt{Refused: e.Declined || e.Lapsed, Cancelled: e.Cancelled, Kept: e.Kept}
+		r := Receipt{Refused: e.isRefused(), Cancelled: e.Cancelled, Ended: e.isEnded(), Kept: e.Kept}
 		if reason, err := receiptCipher(key).Open(nil, nil, e.Reason, e.reasonLabel()); err == nil {
 			r.Reason = string(reason)
 		}
@@ -59,7 +61,10 @@ func (m *Mailbox) Receipts(key string) (all []Receipt) {
 			all = append(all, r)
 		}
 	}
-	slices.SortFunc(all, func(a, b Receipt) int { return a.ID.Compare(b.ID) })
+	slices.SortFunc(all, func(a, b Receipt) int {
+		x, y := cmp.Or(a.Booking, &view.Booking{}), cmp.Or(b.Booking, &view.Booking{})
+		return cmp.Or(cmp.Compare(x.Day, y.Day), cmp.Compare(x.Start, y.Start), a.ID.Compare(b.ID))
+	})
 	return all
 }
 
@@ -89,7 +94,9 @@ func (m *Mailbox) Cancel(r Receipt, now time.Time) error {
 	if err := e.seal(request); err != nil {
 		return err
 	}
-	original.Cancelled, original.Sealed = true, nil
+	original.Cancelled = true
+	original.Withdrawn = original.isBooking() && original.Sealed != nil
+	original.Sealed = nil
 	if err := errors.Join(m.folder.write(id, e), m.folder.write(r.ID, original)); err != nil {
 		return err
 	}

@@ -30,6 +30,7 @@ type Update struct {
 const (
 	updateEmailed = "emailed"
 	updateLater   = "later" // the host does not have that stage yet
+	updateHeld    = "held"  // the customer was told that the booking is declined
 )
 
 // WordUpdatesWith sets how the host words an update. word returns false if its records show another stage.

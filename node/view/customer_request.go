@@ -92,6 +92,14 @@ type CustomerRequest struct {
 	Unreadable bool         `json:"-"`                 // whether this device knows only that the host has it
 }
 
+// RequestLifetime is how long the host waits for the answer to a request. Its customer's link then shows a refusal.
+const RequestLifetime = 14 * Day
+
+// IsAnswerable reports whether r has been neither declined on this device, nor left for its [RequestLifetime].
+func (r CustomerRequest) IsAnswerable(now time.Time) bool {
+	return !r.Reply.Declined && now.Sub(r.Received) <= RequestLifetime
+}
+
 // IsPooled reports whether r is for all who sell the co-op's goods, and not for the owner of a listing.
 func (r CustomerRequest) IsPooled() bool {
 	return r.Pooled || (len(r.Items) > 0 && r.Items[0].Seen.Code != "")
@@ -105,6 +113,10 @@ type Reply struct {
 	Subject  string     `json:"subject"`
 	Body     string     `json:"body"`
 	Stage    string     `json:"stage,omitempty"` // the sales.Outlook.Stage of which the customer was last told
+
+	// Only a booking that has a job has these.
+	Held      bool `json:"held,omitempty"`      // whether its customer was refused, and so gets no confirmation
+	Overruled bool `json:"overruled,omitempty"` // whether the user declined it, and that never reached the customer
 }
 
 // ReplyState says how far a [Reply] has got.

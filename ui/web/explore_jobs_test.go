@@ -12,7 +12,8 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// jobsWorld has a booking that waits, and two jobs that their customers want to cancel. One of those has lost its worker.
+// jobsWorld has a booking that waits, and two jobs that their customers want to cancel. Another planner has also
+// declined both, and one has lost its worker.
 func jobsWorld(t *testing.T, day time.Time) *world {
 	c := newSmallCoop(t, day, 0)
 	webtest.PublishCleaning(c.ana)
@@ -24,6 +25,7 @@ func jobsWorld(t *testing.T, day time.Time) *world {
 		c.do(c.ana, `book-job {"request": %q, "workers": ["Bo"]}`, request)
 		c.do(c.ana, `price-job {"job": %q, "total": "90"}`, job)
 		webtest.AskToCancel(t, c.ana, request)
+		webtest.RefuseMeanwhile(t, c.ana, request)
 	}
 	c.do(c.bo, `decline-visit {"job": %q}`, job)
 	w := corner(t, "jobs|services", c.ana, c.bo)

@@ -25,7 +25,7 @@ const (
 	TaskOverdueInvoice view.TaskKind = "overdue-invoice" // remind a client
 	// tell a client that a [view.Reversal] changed their invoice
 	TaskRenumberedInvoice view.TaskKind = "renumbered-invoice"
-	TaskBilledJob         view.TaskKind = "billed-job" // correct the invoice for a job that was cancelled or undone
+	TaskBilledJob         view.TaskKind = "billed-job" // send or correct a job's invoice, or settle a cancelled job
 )
 
 const maxOverdueTasks = 5
@@ -120,6 +120,9 @@ func overdueInvoiceTasks(v *view.View) (list view.TaskList) {
 		t := view.Task{
 			What:  reason.New("task/overdue-invoice", o.Supplier, left, o.Number, int(v.Today()-o.Due)),
 			About: o.ID, Dismiss: view.DismissKey(TaskOverdueInvoice, o.ID, (v.Today()-o.Due)/14),
+		}
+		if v.State.Ledger.IsJobAccount(o.Supplier) {
+			t.What = reason.New("task/overdue-job", o.Supplier, left, o.Number, int(v.Today()-o.Due))
 		}
 		if len(v.WithoutDismissed([]view.Task{t})) > 0 {
 			list.AddUpTo(maxOverdueTasks, t)

@@ -16,8 +16,10 @@ import (
 // MaybePaid returns the posted lines that may have paid u before it was entered, nearest first. They are either
 // unidentified or count as income or spending, which u then does a second time. They have its amount, or else are no
 // older than u and pay its supplier; see [paysSupplier].
+//
+// A booked job's own invoice has none, because many customers owe the same price.
 func MaybePaid(s *coop.State, owed *OwedCache, u Unpaid) (found []bank.Key) {
-	if u.Kind == "transfer" || u.Day == 0 {
+	if u.Kind == "transfer" || u.Day == 0 || s.Ledger.IsJobAccount(u.Party) {
 		return nil
 	}
 	if u.Kind == "dues" && !owed.hasDuesLines(s) {
@@ -31,9 +33,6 @@ func MaybePaid(s *coop.State, owed *OwedCache, u Unpaid) (found []bank.Key) {
 		first := u.Day - maxPaidBefore
 		if final := s.Years.FinalThrough(); u.Day > final || (u.Kind != "invoice" && u.Kind != "claim") {
 			first = max(first, final+1)
-		}
-		if s.Ledger.IsJobAccount(u.Party) { // its customer learns how to pay from the invoice
-			first = max(first, u.Day)
 		}
 		for l := range owed.candidates(s, a.ID, first, u.Day+maxPaidAfter) {
 			isExact := l.Amount == u.Left

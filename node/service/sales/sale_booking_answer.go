@@ -2,6 +2,8 @@ package sales
 
 import (
 	"fmt"
+	"slices"
+	"time"
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
@@ -45,7 +47,7 @@ func WaitingBookings(v *view.View) (waiting []view.CustomerRequest) {
 	}
 	for _, r := range all {
 		_, accepted := JobOf(&v.State.Acts, r.ID)
-		if !accepted && !r.Reply.Declined && !withdrawn[r.ID] && r.Cancels == (record.ID{}) {
+		if !accepted && r.IsAnswerable(v.Now) && !withdrawn[r.ID] && r.Cancels == (record.ID{}) {
 			waiting = append(waiting, r)
 		}
 	}
@@ -125,19 +127,30 @@ func (s JobStage) HasInvoice() bool { return s.Invoice != noInvoice }
 // BringsInvoice reports whether s has an invoice that an earlier stage lacks.
 func (s JobStage) BringsInvoice(was JobStage) bool { return s.HasInvoice() && s.Invoice != was.Invoice }
 
+// bookingOf returns the request that a job came from, or nil unless the user is a planner and this device has it.
+func bookingOf(v *view.View, job client.BookedJob) *view.CustomerRequest {
+	type byID map[record.ID]*view.CustomerRequest
+	return view.Memo(v, func() byID {
+		all, requests := byID{}, bookings(v)
+		for i, r := range requests {
+			all[r.ID] = &requests[i]
+		}
+		return all
+	})[job.Request]
+}
+
 // CustomerNotTold reports whether a job has changed since its customer last heard of it. Only a device that has the
 // booking can know that.
 func CustomerNotTold(v *view.View, job record.ID) bool {
-	b, booked := v.State.Clients.BookedJobs.Get(job)
-	if !booked || !client.MayPlan(v.State.People, v.Me) {
-		return false
-	}
-	for i := range v.Requests { // copying each would slow down a page of many jobs
-		if r := &v.Requests[i]; r.ID == b.Request && r.Booking != nil {
-			return isNotTold(v, *r, b)
-		}
-	}
-	return false
+	b, _ := v.State.Clients.BookedJobs.Get(job)
+	r := bookingOf(v, b)
+	return r != nil && isNotTold(v, *r, b)
+}
+
+// CustomerRefused reports whether a job is planned although its customer was told that the co-op cannot take it.
+func CustomerRefused(v *view.View, job client.BookedJob) bool {
+	r := bookingOf(v, job)
+	return r != nil && r.Reply.Held && !v.State.Clients.OnlyVisit(job.ID).Cancelled
 }
 
 func isNotTold(v *view.View, r view.CustomerRequest, job client.BookedJob) bool {
@@ -150,22 +163,48 @@ func isNotTold(v *view.View, r view.CustomerRequest, job client.BookedJob) bool 
 // bookingTasks names no customer, because tasks become reminders.
 func bookingTasks(v *view.View) (list view.TaskList) {
 	for _, r := range WaitingBookings(v) {
-		list.Add(view.Task{What: reason.New("task/answer-booking", view.SaleReference(r.ID)), About: r.ID})
+		what := reason.New("task/answer-new-booking") // a host that reminds a planner cannot read it
+		if service, known := v.State.Clients.Services.Get(r.Booking.Service); known {
+			what = reason.New("task/answer-booking", service.Offer.Title, startOf(v, r.Booking.Day, r.Booking.Start))
+		}
+		list.Add(view.Task{What: what, About: r.ID})
 	}
-	for _, r := range CancelRequests(v) {
-		list.Add(view.Task{What: reason.New("task/cancel-booking", view.SaleReference(r.Cancels)), About: r.ID})
+	cancels := CancelRequests(v)
+	for _, r := range cancels {
+		list.Add(view.Task{What: aboutJob(v, "task/cancel-booking", client.JobID(r.Cancels)), About: r.ID})
 	}
 	for _, r := range bookings(v) {
-		if r.Reply.State != view.ReplyManual {
+		if r.Reply.State != view.ReplyManual && !r.Reply.Overruled {
 			continue
 		}
-		if job, accepted := JobOf(&v.State.Acts, r.ID); accepted && isNotTold(v, r, job) {
-			visit := v.State.Clients.OnlyVisit(job.ID)
-			list.Add(view.Task{
-				What: reason.New("task/tell-customer", visit.Job.Title, visit.Day.String()), About: job.ID,
-				Dismiss: view.DismissKey(TaskBooking, job.ID, StageOfJob(&v.State.Acts, job).String()),
-			})
+		job, accepted := JobOf(&v.State.Acts, r.ID)
+		if !accepted || slices.ContainsFunc(cancels, func(c view.CustomerRequest) bool { return c.Cancels == r.ID }) {
+			continue
 		}
+		t := view.Task{About: job.ID}
+		switch stage := StageOfJob(&v.State.Acts, job); {
+		case CustomerRefused(v, job):
+			t.What = aboutJob(v, "task/refused-job", job.ID)
+		case r.Reply.State == view.ReplyManual && !r.Reply.Held && isNotTold(v, r, job):
+			t.What = aboutJob(v, "task/tell-customer", job.ID)
+			t.Dismiss = view.DismissKey(TaskBooking, job.ID, stage.String())
+		case r.Reply.Overruled && !stage.Cancelled && stage.Day >= v.Today():
+			t.What = aboutJob(v, "task/refusal-overruled", job.ID)
+			t.Dismiss = view.DismissKey(TaskBooking, job.ID)
+		default:
+			continue
+		}
+		list.Add(t)
 	}
 	return list
+}
+
+func startOf(v *view.View, day bank.Day, start int64) time.Time {
+	return LocalTime(day, start, view.ZoneOf(v.State.People))
+}
+
+// aboutJob returns a sentence with the service and the start of a job.
+func aboutJob(v *view.View, code string, job record.ID) *reason.Reason {
+	visit := v.State.Clients.OnlyVisit(job)
+	return reason.New(code, visit.Job.Title, startOf(v, visit.Day, visit.Start))
 }

@@ -118,7 +118,7 @@ func (cmd BookJob) readRequest(a *command.Author) (b client.BookBody, d JobDetai
 		return b, d, reason.New("job/not-a-booking")
 	case a.State.Clients.Jobs.Has(client.JobID(r.ID)):
 		return b, d, reason.New("job/accepted")
-	case r.Reply.Declined || slices.ContainsFunc(a.Requests, withdraws):
+	case !r.IsAnswerable(a.Now) || slices.ContainsFunc(a.Requests, withdraws):
 		return b, d, reason.New("job/request-ended")
 	}
 	service, err := a.State.Clients.FindService(r.Booking.Service)

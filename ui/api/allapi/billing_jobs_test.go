@@ -131,13 +131,13 @@ func (c couriers) wantLines(in booksapi.ClientInvoice, total string, want ...str
 	}
 }
 
-// wantTasks checks the codes of Ana's tasks about billed jobs.
+// wantTasks checks the codes of Ana's tasks about billed jobs, apart from those to send an invoice.
 func (c couriers) wantTasks(want ...string) {
 	c.t.Helper()
 	var got []string
 	for _, list := range nodetest.Ask(c.ana.House, service.Tasks) {
 		for _, task := range list.Tasks {
-			if list.Kind == billing.TaskBilledJob {
+			if list.Kind == billing.TaskBilledJob && task.What.Code != "task/send-invoice" {
 				got = append(got, task.What.Code)
 			}
 		}
@@ -286,4 +286,45 @@ func TestTreasurerLearnsOfABilledJobWithoutWork(t *testing.T) {
 	c.wantTasks()
 	c.does(c.cy, work.UndoVisit{JobVisit: work.JobVisit{Job: undone}})
 	c.wantTasks("task/undone-billed-job")
+}
+
+func TestTreasurerHearsOfAJobThatIsDoneAndCancelled(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	c := newCouriers(t, 0)
+	job := c.done("Cargo", "", c.day(20))
+	c.does(c.bo.House, work.ChangeVisit{JobVisit: work.JobVisit{Job: job}, Cancelled: new(true)})
+	c.wantTasks("task/cancelled-done-job")
+	c.does(c.ana.House, billing.InvoiceJob{Job: job, Waive: true})
+	c.wantTasks()
+
+	reassigned := c.done("Cargo", "", c.day(21))
+	c.does(c.bo.House, work.ChangeVisit{JobVisit: work.JobVisit{Job: reassigned}, Workers: &[]string{"Bo"}})
+	if rows := askBank(c.ana, booksapi.JobsToBillRoute, billing.InvoiceJobs{}).Jobs; !rows[0].Hours[0].Unassigned {
+		t.Errorf("the hours of its former worker are not marked: %+v", rows)
+	}
+}
+
+func TestPaymentIsNotOfferedForEveryJobAtItsPrice(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	c := newCouriers(t, 0)
+	c.done("Cargo", "", c.day(3))
+	c.done("Cargo", "", c.day(4))
+	c.does(c.ana.House, billing.InvoiceJobs{})
+	c.does(c.ana.House, banking.EnterBankLine{
+		Account: "Current", Amount: "18", Other: "treasury", Day: c.ana.See().Today().String(),
+		EntryPurpose: banking.EntryPurpose{Categories: &[]string{"services"}},
+	})
+	waiting := askBank(c.bo, booksapi.BankEntriesRoute, booksapi.BankEntriesRequest{Account: "Current"}).Waiting
+	c.does(c.bo.House, banking.ConfirmBankEntries{Entries: []string{waiting[0].ID.String()}})
+	unpaid := askBank(c.ana, booksapi.UnpaidRoute, api.Nothing{}).Unpaid
+	if len(unpaid) != 2 {
+		t.Fatalf("got %+v, want two invoices", unpaid)
+	}
+	for _, u := range unpaid {
+		if u.MaybePaid != nil || !strings.HasPrefix(u.What.Text, "Nora Quinn · Cargo") {
+			t.Errorf("%q is offered %+v", u.What.Text, u.MaybePaid)
+		}
+	}
 }

@@ -81,6 +81,7 @@ func (c *jobCrew) book(days int, start string, workers ...string) work.JobVisit 
 func (c *jobCrew) request(price int64) view.CustomerRequest {
 	return view.CustomerRequest{
 		ID: record.ID{1, 2, 3}, Customer: view.Customer{Name: jobCustomer, Contact: "nora@example.org"},
+		Received: c.ana.Now(),
 		Booking: &view.Booking{
 			Service: c.cleaning, Title: "Cleaning", Day: c.ana.See().Today() + 3, Start: 600, Minutes: 180, Unit: "euro",
 			Charge:    client.Charge{Hourly: true, Quantity: 180, Price: price},

@@ -10,12 +10,15 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/client"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/node/command"
 	"coop/node/customer"
+	"coop/node/reminder"
+	"coop/node/service"
 	"coop/node/service/banking"
 	"coop/node/service/billing"
 	"coop/node/service/decide"
@@ -163,10 +166,22 @@ func TestBookingKeepsItsPriceFromCartToInvoice(t *testing.T) {
 	h.sign(h.bo, work.BookJob{Request: b.id.String(), Workers: []string{"Bo"}})
 	h.wantEmail("is confirmed", "€84.00")
 	h.ana.wantTask(sales.TaskBooking, false)
+	if r := h.receipt(b.key); r.Job.Addresses != nil {
+		t.Errorf("the link shows %q, which a planner may have corrected", r.Job.Addresses)
+	}
 
 	h.sign(h.ana, billing.InvoiceJob{Job: b.job})
 	h.wantEmail("Here is your invoice", "Please pay €84.00", "IBAN: DE89 3704")
 	h.wantHeading(b, "Please pay €84.00")
+	h.ana.wantTask(billing.TaskBilledJob, false)
+	treasurersDevice := h.ana.See().Device
+	onHost := nodetest.Ask(h.chi.House, func(v *view.View) []reminder.Item {
+		say := func(r reason.Reason) string { return r.Code }
+		return service.Reminders(service.ViewOfDevice(v, treasurersDevice, nil), say)
+	})
+	if slices.ContainsFunc(onHost, func(item reminder.Item) bool { return item.Text == "task/send-invoice" }) {
+		t.Error("a host reminds the treasurer to send an invoice that it has emailed")
+	}
 }
 
 func TestCustomerHearsOfACancelledInvoice(t *testing.T) {
@@ -272,11 +287,88 @@ func TestPendingJobIsNotConfirmedToItsCustomer(t *testing.T) {
 
 	h.bo.street.Meet(h.everyone...)
 	nodetest.AwaitSame(h.everyone...)
-	h.wantEmail("is confirmed")
+	h.wantEmail()
+	h.wantHeading(b, "Sorry, we can't take this booking.")
+	h.wantTasks(h.ana, "task/refused-job")
+	h.wantTasks(h.bo, "task/refused-job")
+
+	askBank(h.bo, ordersapi.CustomerToldRoute, api.IDRequest{ID: b.job})
+	h.wantEmail()
 	h.wantHeading(b, "Booking confirmed")
+	h.wantTasks(h.bo)
 	_, err := api.Call(t.Context(), h.ana.client, ordersapi.DeclineBookingRoute,
 		ordersapi.DeclineBookingRequest{ID: b.id.String()})
 	h.wantRefusal(err, "request/has-job")
+}
+
+// wantTasks checks the codes of a planner's tasks about bookings.
+func (h *bookingHost) wantTasks(planner banker, want ...string) {
+	h.t.Helper()
+	var got []string
+	for _, list := range nodetest.Ask(planner.House, service.Tasks) {
+		for _, task := range list.Tasks {
+			if list.Kind == sales.TaskBooking {
+				got = append(got, task.What.Code)
+			}
+		}
+	}
+	if !slices.Equal(got, want) {
+		h.t.Errorf("the tasks are %q, want %q", got, want)
+	}
+}
+
+// acceptedOffline returns a booking that Bo accepts while he is offline, and something else happens to it.
+func (h *bookingHost) acceptedOffline(meanwhile func(placedBooking)) placedBooking {
+	b := h.place(nextWeek, "z@example.org")
+	h.exchange(h.everyone...)
+	h.bo.street.Part(h.bo.House)
+	h.bo.Does(work.BookJob{Request: b.id.String(), Workers: []string{"Bo"}})
+	meanwhile(b)
+	h.bo.street.Meet(h.everyone...)
+	nodetest.AwaitSame(h.everyone...)
+	return b
+}
+
+func TestEndedBookingIsNotConfirmedByAConcurrentAcceptance(t *testing.T) {
+	tier.Long(t)
+	h := newBookingHost(t)
+	withdrawn := h.acceptedOffline(func(b placedBooking) { h.check(h.Cancel(h.Receipts(b.key)[0], h.ana.Now())) })
+	h.wantEmail()
+	h.wantHeading(withdrawn, "Booking cancelled")
+	h.wantTasks(h.bo, "task/cancel-booking")
+	h.sign(h.bo, withdrawn.change("", new(true)))
+	h.wantEmail()
+	h.wantTasks(h.bo)
+
+	lapsed := h.acceptedOffline(func(placedBooking) { h.Expire(h.ana.Now().AddDate(0, 0, 15)) })
+	h.wantEmail()
+	h.wantHeading(lapsed, "Sorry, we can't take this booking.")
+	h.wantTasks(h.bo, "task/refused-job")
+	h.sign(h.bo, lapsed.change("", new(true)))
+	h.wantEmail()
+	h.wantTasks(h.bo)
+}
+
+func TestPlannerHearsThatARefusalCameTooLate(t *testing.T) {
+	tier.Long(t)
+	h := newBookingHost(t)
+	h.acceptedOffline(func(b placedBooking) {
+		askBank(h.ana, ordersapi.DeclineBookingRoute, ordersapi.DeclineBookingRequest{ID: b.id.String()})
+	})
+	h.wantEmail("is confirmed")
+	h.wantTasks(h.ana, "task/refusal-overruled")
+	h.wantTasks(h.bo)
+}
+
+func TestBookingCannotBeAcceptedOnceItsLinkShowsARefusal(t *testing.T) {
+	tier.Long(t)
+	h := newBookingHost(t)
+	b := h.place(4*nextWeek, "z@example.org")
+	h.exchange(h.bo.House)
+	h.wantTasks(h.bo, "task/answer-booking")
+	h.check(h.bo.Customers.Change(b.id, func(r *view.CustomerRequest) { r.Received = r.Received.AddDate(0, 0, -15) }))
+	h.wantTasks(h.bo)
+	h.bo.Refuses(work.BookJob{Request: b.id.String()}, "job/request-ended")
 }
 
 func TestCustomerAsksToCancelWithinTheNotice(t *testing.T) {

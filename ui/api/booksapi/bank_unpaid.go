@@ -3,6 +3,7 @@ package booksapi
 import (
 	"slices"
 
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/invoice"
@@ -34,6 +35,7 @@ type (
 		Sent bool   `json:"sent,omitempty"` // whether the co-op has paid it by entries that are not booked yet
 
 		MaybePaid []PossiblePayment `json:"maybe_paid,omitempty"`
+		Customer  *JobCustomer      `json:"customer,omitempty"` // set for a booked job without a client
 	}
 
 	// PossiblePayment is a booked entry that may have paid a debt before that was entered. To join them, correct the
@@ -98,7 +100,10 @@ func UnpaidChoices(pr *api.Presenter) []Unpaid {
 func presentUnpaid(pr *api.Presenter, u debts.Unpaid) Unpaid {
 	out := Unpaid{ID: u.ID, Kind: u.Kind, What: pr.Localize(u.What), Who: pr.Who(u.Party),
 		Due:  pr.FormatAmount(u.Left, u.Unit),
-		Unit: u.Unit}
+		Unit: u.Unit, Customer: JobCustomerOf(pr, u.Party)}
+	if c := out.Customer; c != nil && c.Name != "" {
+		out.What = pr.Localize(reason.New("unpaid/of-customer", c.Name, u.What))
+	}
 	if in, ok := pr.State.Invoices.Invoices.Get(u.ID); ok && pr.State.Invoices.Bills.Has(u.ID) {
 		u.Day = in.Day // the books have it in its period of service
 	}

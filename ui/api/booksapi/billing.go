@@ -342,7 +342,8 @@ func PresentPaymentReminder(pr *api.Presenter, typed string) (out PaymentReminde
 	c, _ := pr.State.Clients.Clients.Get(in.Supplier)
 	c.Name = view.NameOf(pr.State, in.Supplier)
 	d := billing.InvoiceParties(pr.View, c)
-	if b, _ := pr.State.Invoices.Bills.Get(in.ID); pr.State.Ledger.IsJobAccount(in.Supplier) {
+	if pr.State.Ledger.IsJobAccount(in.Supplier) {
+		b, _ := pr.State.Invoices.Bills.Get(in.ID)
 		d.Buyer = billing.InvoiceDetails(pr.View, b).Buyer // only its invoice can name the customer
 	}
 	out = PaymentReminder{

@@ -34,7 +34,17 @@ type (
 		Later   bool       `json:"later,omitempty"` // whether it waits for its client's invoice at the end of the month
 		Named   bool       `json:"named,omitempty"` // whether its invoice names a customer who is no client
 
-		Customer string `json:"customer,omitempty"` // their name, if the user can read it
+		Customer   string `json:"customer,omitempty"`    // their name, if the user can read it
+		NotEmailed bool   `json:"not_emailed,omitempty"` // whether the treasurer has to send its invoice
+	}
+
+	// JobCustomer is the one-off customer of a booked job, whose account has no name. Only planners and its workers
+	// can read the name and the contact, and only until they are erased. No export has them.
+	JobCustomer struct {
+		Job        record.ID `json:"job"`
+		Name       string    `json:"name,omitempty"`
+		Contact    string    `json:"contact,omitempty"`
+		NotEmailed bool      `json:"not_emailed,omitempty"` // whether a treasurer has to send their unpaid invoice
 	}
 
 	// JobHours is the time that one worker recorded for a job.
@@ -42,6 +52,8 @@ type (
 		Who   api.Who `json:"who"`
 		Hours string  `json:"hours"`           // such as 6:20
 		Waits bool    `json:"waits,omitempty"` // whether it is not confirmed, and the user may not confirm it
+
+		Unassigned bool `json:"unassigned,omitempty"` // whether the job is not theirs in the plan
 	}
 
 	// JobDraft is the invoice for one booked job before it is issued.
@@ -111,10 +123,22 @@ func presentJobToBill(pr *api.Presenter, j billing.JobToBill, named bool) JobToB
 		ID: j.ID, Version: j.Version(), Title: j.Visit.Job.Title, Day: j.Visit.Day.String(),
 		Client: pr.OptionalWho(j.Client), Total: pr.FormatAmount(j.Charge.Total(), j.Unit), Unit: j.Unit,
 		Hours: []JobHours{}, Later: j.Later, Named: named, Customer: customer.Name,
+		NotEmailed: j.Client != record.ID{} || !billing.IsBookedOnline(pr.View, j.BookedJob),
 	}
 	for _, e := range j.Hours {
 		waits := e.Status == hours.Waiting && !slices.Contains(j.Confirms, e.Seen())
-		out.Hours = append(out.Hours, JobHours{pr.Who(e.Worker), FormatBilledTime(e.Minutes), waits})
+		unassigned := !slices.Contains(j.Visit.Workers, e.Worker)
+		out.Hours = append(out.Hours, JobHours{pr.Who(e.Worker), FormatBilledTime(e.Minutes), waits, unassigned})
 	}
 	return out
+}
+
+// JobCustomerOf returns the customer behind an account, or nil if that is not a job's.
+func JobCustomerOf(pr *api.Presenter, account record.ID) *JobCustomer {
+	if !pr.State.Ledger.IsJobAccount(account) {
+		return nil
+	}
+	job, _ := pr.State.Clients.BookedJobs.Get(account)
+	details, _ := work.JobCustomer(pr.View, account) // without them, the job stands for its customer
+	return &JobCustomer{account, details.Name, details.Contact, billing.MustSendInvoice(pr.View, job)}
 }

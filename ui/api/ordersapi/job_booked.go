@@ -35,6 +35,7 @@ type (
 		CustomerClosed *api.Localized   `json:"customer_closed,omitempty"` // why the user cannot read that
 		NotesErased    string           `json:"notes_erased,omitempty"`    // the day on which the workers' copy ends
 		NotTold        bool             `json:"not_told,omitempty"`        // whether the customer lacks news of it
+		Refused        bool             `json:"refused,omitempty"`         // whether they were told that it is declined
 		CancelRequest  *record.ID       `json:"cancel_request,omitempty"`  // the customer's, while it waits
 	}
 
@@ -102,6 +103,7 @@ func openBooked(pr *api.Presenter, b client.BookedJob) *BookedJob {
 		out.NotesErased = view.DayAt(pr.State.NotesEnd(b).UnixMilli()).String()
 	}
 	out.NotTold = sales.CustomerNotTold(pr.View, b.ID)
+	out.Refused = sales.CustomerRefused(pr.View, b)
 	type cancelRequests []view.CustomerRequest
 	for _, r := range view.Memo(pr.View, func() cancelRequests { return sales.CancelRequests(pr.View) }) {
 		if r.Cancels == b.Request {

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/client"
 	"coop/crdt/rules/invoice"
+	"coop/crdt/rules/ledger"
 	"coop/internal/parse"
 	"coop/node/customer"
 	"coop/node/service/debts"
@@ -26,7 +27,7 @@ type (
 	// PublicJob has what a [PublicReceipt] gains if it is for a booked service.
 	PublicJob struct {
 		Title, Period string
-		Addresses     []string // as the customer typed them
+		Addresses     []string // only until it is accepted, because the host cannot read a planner's corrections
 		Steps         []JobStep
 		Heading       string   // how it stands, or what to pay
 		Notes         []string // sentences that explain the heading
@@ -67,10 +68,9 @@ const (
 func (w replyWriter) bookingReceipt(r customer.Receipt) PublicReceipt {
 	l, b := w.Language, r.Booking
 	out := PublicReceipt{Status: "received", Name: r.Customer.Name, Reference: view.SaleReference(r.ID)}
-	if job, accepted := sales.JobOf(w.State.Committed, r.ID); accepted {
+	if job, accepted := sales.JobOf(w.State.Committed, r.ID); accepted && !r.Ended {
 		w.addJob(&out, job)
 		w.addCancelling(&out, job, r)
-		out.Job.Addresses = b.Addresses
 		return out
 	}
 	out.Lines = []ReceiptLine{w.chargeLine(b.Title, b.Charge, b.Unit)}
@@ -211,6 +211,10 @@ func (w replyWriter) addInvoice(j *PublicJob, in invoice.Invoice) (step int) {
 		j.Heading = l.Say("Paid, thank you")
 		if len(printed.Credits) > 0 {
 			j.Heading = l.Say("There is nothing to pay")
+		}
+		account := ledger.AccountKey{Unit: in.Unit, Owner: in.Supplier}
+		if credit := w.State.Committed.Ledger.Account(account).Balance; credit > 0 {
+			j.Notes = []string{l.Say("We owe you a refund of {0}.", w.money(credit, in.Unit))}
 		}
 		return stepPaid
 	}

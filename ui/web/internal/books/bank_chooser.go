@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
+	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
+	"coop/crdt/text"
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
@@ -26,9 +29,10 @@ type purposeChoice struct {
 	Accounts []string // nil if there are too many
 }
 
-// PurposeChoice returns the field for an entry of an account. Its signed amount is "" if that is not known yet.
-func (d bankBase) PurposeChoice(c categoryChoice, account api.Who, unit, amount string) purposeChoice {
-	out := purposeChoice{c.WithoutRates(), payableBy(d.Unpaid, account, unit, amount), nil}
+// PurposeChoice returns the field for an entry of an account. Its signed amount is "" if that is not known yet. The
+// texts are what the bank's statement says about it.
+func (d bankBase) PurposeChoice(c categoryChoice, account api.Who, unit, amount string, texts ...string) purposeChoice {
+	out := purposeChoice{c.WithoutRates(), payableBy(d.Unpaid, account, unit, amount, texts), nil}
 	if g := out.Groups; strings.HasPrefix(amount, "-") && len(g) > 1 { // spending before income
 		g[0], g[1] = g[1], g[0]
 	}
@@ -47,14 +51,17 @@ func splitPurpose(value string) (category, account string) {
 }
 
 // payableBy returns what an entry can pay. If its amount is known, those with that amount come first, and those in the
-// other direction are left out.
-func payableBy(all []booksapi.Unpaid, account api.Who, unit, amount string) []booksapi.Unpaid {
+// other direction are left out. The jobs of a customer whom the texts name come before all, because many cost the same.
+func payableBy(all []booksapi.Unpaid, account api.Who, unit, amount string, texts []string) []booksapi.Unpaid {
 	options := slices.DeleteFunc(slices.Clone(all), func(u booksapi.Unpaid) bool {
 		opposite := amount != "" && strings.HasPrefix(amount, "-") != strings.HasPrefix(u.Due, "-")
 		return u.Unit != unit || u.ID == account.ID || opposite
 	})
+	named := namedCustomers(options, texts)
 	rank := func(u booksapi.Unpaid) int {
 		switch {
+		case named[u.ID]:
+			return -1
 		case u.Due == amount:
 			return 0
 		case u.Kind == "dues": // there can be many
@@ -64,6 +71,23 @@ func payableBy(all []booksapi.Unpaid, account api.Who, unit, amount string) []bo
 	}
 	slices.SortStableFunc(options, func(a, b booksapi.Unpaid) int { return cmp.Compare(rank(a), rank(b)) })
 	return options[:min(len(options), maxUnpaidChoices)]
+}
+
+// namedCustomers returns the debts of jobs' customers whose whole names are among the words of some texts.
+func namedCustomers(all []booksapi.Unpaid, texts []string) map[record.ID]bool {
+	wordsOf := func(s string) []string {
+		return strings.FieldsFunc(text.Fold(s), func(r rune) bool { return !unicode.IsLetter(r) })
+	}
+	written := wordsOf(strings.Join(texts, " "))
+	isMissing := func(word string) bool { return !slices.Contains(written, word) }
+	named := map[record.ID]bool{}
+	for _, u := range all {
+		if u.Customer != nil {
+			name := wordsOf(u.Customer.Name)
+			named[u.ID] = len(name) > 0 && !slices.ContainsFunc(name, isMissing)
+		}
+	}
+	return named
 }
 
 // postedOther returns the counter-account that a form names, by what is unpaid, a typed name or ticked debts.

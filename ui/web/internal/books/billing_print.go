@@ -28,6 +28,8 @@ type printPage struct {
 	Drafts  bool   // whether any lacks its number so far
 	Assumed bool   // see [booksapi.OverdueInvoice]
 
+	Customer *booksapi.JobCustomer // of the invoice or the reminder; it is not printed
+
 	// Only the page of one invoice has these.
 	Invoice *booksapi.InvoiceResponse
 	Printed booksapi.ClientInvoice
@@ -82,7 +84,7 @@ func (d *printPage) add(pr *api.Presenter, r *kit.Request, id record.ID) (err er
 
 // showClientInvoice is the page of an invoice that Coop wrote. Its title becomes the name of a saved PDF file.
 func showClientInvoice(pr *api.Presenter, r *kit.Request, in booksapi.InvoiceResponse) (kit.Page, error) {
-	d := printPage{Invoice: &in}
+	d := printPage{Invoice: &in, Customer: booksapi.JobCustomerOf(pr, in.Supplier.ID)}
 	err := d.add(pr, r, in.ID)
 	page := kit.Page{Template: printTemplate, Title: "Invoice {0}", TitleArg: in.Number, Data: d, Style: billingStyle}
 	page.Live = "invoice sheets"
@@ -116,6 +118,7 @@ func showPaymentReminder(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	sheet, err := renderLetter(pr, r, "reminder-sheet", reminder.Language, reminder, reminder.PayTo)
 	d := printPage{Heading: r.Say("Payment reminder"), Sheets: []template.HTML{sheet}}
+	d.Customer = booksapi.JobCustomerOf(pr, reminder.Invoices[0].Client.ID)
 	d.Assumed = slices.ContainsFunc(reminder.Invoices, func(o booksapi.OverdueInvoice) bool { return o.Assumed })
 	return kit.Page{Template: printTemplate, Title: "Payment reminder", Data: d, Style: billingStyle}, err
 }

@@ -70,9 +70,7 @@ var billingSubject = kit.Subject{
 				Path:     func(t allapi.Task) string { return "/billing/reminder/" + t.About.ID.String() },
 			},
 			billing.TaskBilledJob: {
-				Tab: invoicesPath, Heading: f.Say("Invoices"), Action: f.Say("Correct invoice"),
-				MorePath: invoicesPath,
-				Path:     func(t allapi.Task) string { return "/billing/credit/" + t.About.ID.String() },
+				Tab: invoicesPath, Heading: f.Say("Invoices"), Action: f.Say("Review"), MorePath: invoicesPath,
 			},
 			billing.TaskRenumberedInvoice: {
 				Tab: invoicesPath, Heading: f.Say("Invoices"), Action: f.Say("Show invoices"),

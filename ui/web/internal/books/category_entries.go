@@ -65,7 +65,7 @@ func (d bookEntryPage) IsLine() bool { return d.Entry.Kind != "payment" && d.Ent
 
 // Assignment returns the field that says what the line is for.
 func (d bookEntryPage) Assignment(c categoryChoice) purposeChoice {
-	return d.PurposeChoice(c, *d.Entry.Account, d.Entry.Unit, d.Entry.Amount)
+	return d.PurposeChoice(c, *d.Entry.Account, d.Entry.Unit, d.Entry.Amount, d.Note)
 }
 
 func showBookEntry(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {

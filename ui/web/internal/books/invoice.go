@@ -40,7 +40,20 @@ func showInvoices(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	if d.Query.Search == "" {
 		d.putOverdueFirst(pr)
 	}
+	for i := range d.Invoices {
+		addCustomerName(pr, &d.Invoices[i].Supplier)
+	}
+	for i := range d.Overdue {
+		addCustomerName(pr, &d.Overdue[i].Client)
+	}
 	return kit.Page{Template: "invoices", Title: "Invoices", Data: d, Style: invoiceStyle}, nil
+}
+
+// addCustomerName starts the name of a job's account with that of its customer, if the user can read it.
+func addCustomerName(pr *api.Presenter, account *api.Who) {
+	if c := booksapi.JobCustomerOf(pr, account.ID); c != nil && c.Name != "" {
+		account.Name = c.Name + " · " + account.Name
+	}
 }
 
 // putOverdueFirst moves the overdue invoices to the top of the first page.

@@ -150,12 +150,9 @@ func showJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	return kit.Page{Template: "job", Title: "{0}", TitleArg: j.Client.Title, Data: d, Style: "hours"}, err
 }
 
-// editedTimes returns the edited date and times of a job or visit. A new start keeps the end that the form shows.
+// editedTimes returns the edited date and times of a job or visit. Its end is empty unless the length is to change.
 func editedTimes(r *kit.Request) (from, until string) {
-	if cmp.Or(r.Edited("start"), r.Edited("end")) != nil {
-		until = r.Typed("end")
-	}
-	return strings.TrimSpace(r.EditedText("day") + " " + r.EditedText("start")), until
+	return strings.TrimSpace(r.EditedText("day") + " " + r.EditedText("start")), r.Typed("end")
 }
 
 func saveJob(r *kit.Request) (string, error) {
@@ -267,7 +264,8 @@ func UndoVisit(r *kit.Request) (string, error) {
 
 func changeVisit(r *kit.Request) (string, error) {
 	cmd := work.ChangeVisit{JobVisit: postedVisit(r)}
-	if cmd.From, cmd.Until = editedTimes(r); cmd.From+cmd.Until == "" {
+	cmd.From, cmd.Until = editedTimes(r)
+	if cmd.From+cmd.Until == "" {
 		r.MarkEdited() // saving the same workers answers a refusal
 	}
 	cmd.Workers = r.EditedOptions("workers")

@@ -216,9 +216,9 @@ func TestOpenClientFormsKeepWhatWasSavedMeanwhile(t *testing.T) {
 	webtest.CheckConcurrentEdits(t, ana, c.client+"/edit", "save",
 		"invoice-language", "de", "address", "9 Rowan Way", "reference", "PO 4711")
 	webtest.CheckConcurrentEdits(t, ana, c.job+"/"+daysFromNow(2), "save",
-		"workers", bo, "start", "15:00", "day", daysFromNow(3), "end", "20:00")
+		"workers", bo, "start", "15:00", "day", daysFromNow(3))
 	webtest.CheckConcurrentEdits(t, ana, c.job, "save",
-		"title", "Gym", "workers", bo, "on", "Tuesday", "start", "15:00", "end", "20:00", "last", "2090-05-17")
+		"title", "Gym", "workers", bo, "on", "Tuesday", "start", "15:00", "last", "2090-05-17")
 }
 
 func TestNewClientKeepsWhatItsFormSuggested(t *testing.T) {

@@ -163,6 +163,21 @@ func (c dayChart) markTime(now time.Time) {
 // Columns returns the number of columns, apart from that of the names.
 func (c dayChart) Columns() int { return c.end - c.first }
 
+// Widths returns the width of each column, in half rems. Those of a short visit are wider, so that it can be read.
+func (c dayChart) Widths() []int {
+	const usual, minVisit = 2, 12
+	widths := slices.Repeat([]int{usual}, c.Columns())
+	for _, row := range c.Rows {
+		for _, x := range row.Visits {
+			from, until := columnsOf(x)
+			for column := from - c.first; column < until-c.first; column++ {
+				widths[column] = max(widths[column], minVisit/(until-from))
+			}
+		}
+	}
+	return widths
+}
+
 // Hours returns the headings of the hours.
 func (c dayChart) Hours() (all []string) {
 	for column := c.first; column < c.end; column += columnsPerHour {

@@ -33,24 +33,6 @@ func (f orderHelpers) Byline(x ordersapi.Visit) template.HTML {
 	return template.HTML(strings.Join(parts, " · "))
 }
 
-// Contact links to a customer's email address or phone number, if it looks like one.
-func (orderHelpers) Contact(contact string) template.HTML {
-	const minDigits = 5
-	dialled := strings.Map(func(r rune) rune {
-		if strings.ContainsRune(" ()./-", r) {
-			return -1
-		}
-		return r
-	}, contact)
-	switch {
-	case len(dialled) >= minDigits && strings.Trim(strings.TrimPrefix(dialled, "+"), "0123456789") == "":
-		return kit.Link("tel:"+dialled, contact)
-	case strings.Count(contact, "@") == 1 && !strings.ContainsAny(contact, " ?&%"):
-		return kit.Link("mailto:"+contact, contact)
-	}
-	return kit.Isolated(contact)
-}
-
 // Nth returns one of a few texts, or "" if there are fewer.
 func (orderHelpers) Nth(all []string, i int) string {
 	if i >= len(all) {

@@ -128,7 +128,7 @@ func TestBookingIsAcceptedInOneClickAndDoneInOne(t *testing.T) {
 
 	ines := webtest.OpenTab(t, ctx, c.Ines)
 	ines.Open("/")
-	ines.WantText("Today, Ines", "7 Quarry Hill", "Home cleaning · Omar Haddad")
+	ines.WantText("Today, Ines", "7 Quarry Hill", "Home cleaning · Omar Haddad", "We have a cat")
 	wantOnFirstScreen("visit")
 	ines.Click("Done")
 	ines.WantText("Undo")
@@ -212,7 +212,8 @@ func TestPlannerAnswersBookingsAndRequestsToCancel(t *testing.T) {
 	twice, _ := webtest.FillForm(t, at, ana.Get(at), "accept")
 	send(t, ana, at, "accept", "start", "13:00")
 	webtest.WantText(t, ana.Submit(twice), "already")
-	webtest.CheckPageTexts(t, ana, at, "13:00–17:30", "€84.00") // a longer visit costs what the customer saw
+	webtest.CheckPageTexts(t, ana, at, "13:00–16:30", "€84.00")
+	webtest.WantText(t, send(t, ana, job, "save", "end", "17:30"), "13:00–17:30", "€84.00") // as the customer saw it
 	webtest.WantText(t, send(t, ana, job, "price", "total", "90"), "€90.00", "Customer not told")
 	c.sync()
 	webtest.WantNoText(t, send(t, ana, job, "told"), "Customer not told")
@@ -220,6 +221,51 @@ func TestPlannerAnswersBookingsAndRequestsToCancel(t *testing.T) {
 	webtest.AskToCancel(t, c.Ana, request)
 	webtest.CheckPageTexts(t, ana, "/jobs", "Customers who want to cancel", "Omar Haddad")
 	webtest.WantNoText(t, send(t, ana, job, "keep", "reason", "Too late"), "wants to cancel")
+}
+
+func TestLaterStartKeepsTheLengthOfAJob(t *testing.T) {
+	t.Parallel()
+	c := newCouriers(t)
+	job := c.book("Cargo delivery", 0, "10:00", "10:30", "Wei", "3 Mill Lane")
+	ana := webtest.OpenAsMember(t, c.Ana)
+	webtest.WantText(t, send(t, ana, job, "save", "start", "12:00"), "12:00–12:30")
+	c.sync()
+	webtest.WantText(t, send(t, webtest.OpenAsMember(t, c.Wei), job, "visit"), "You recorded 0:30 hours")
+	webtest.WantText(t, send(t, ana, job, "save", "start", "11:00", "end", "12:30"), "11:00–12:30")
+	if n := strings.Count(ana.Get("/jobs"), `<col class="w2">`); n != 40 {
+		t.Errorf("without a short job, %d columns have the usual width, want 40", n)
+	}
+	c.book("Cargo delivery", 0, "15:00", "15:30", "Wei", "3 Mill Lane")
+	if n := strings.Count(ana.Get("/jobs"), `<col class="w6">`); n != 2 {
+		t.Errorf("half an hour has %d wide columns, want 2", n)
+	}
+}
+
+func TestPlannerDecidesAboutAJobWhoseCustomerWasRefused(t *testing.T) {
+	t.Parallel()
+	c := newCouriers(t)
+	ana := webtest.OpenAsMember(t, c.Ana)
+	request := webtest.BookCleaning(t, c.Ana, "Omar Haddad", "7 Quarry Hill", 2)
+	webtest.CheckPageTexts(t, ana, "/", "Accept or decline the booking of", "Home cleaning", "14:00", "!Omar")
+	c.Ana.Does(work.BookJob{Request: request.String(), Workers: []string{"Wei"}})
+	webtest.RefuseMeanwhile(t, c.Ana, request)
+	const warning = "was told that you can"
+	job := jobPath(client.JobID(request), 2)
+	webtest.CheckPageTexts(t, ana, "/", warning, "!Omar")
+	webtest.CheckPageTexts(t, ana, job, warning, "They still want it")
+	webtest.WantNoText(t, send(t, ana, job, "told"), warning)
+}
+
+func TestServiceThatClosesAtMidnightShows24(t *testing.T) {
+	t.Parallel()
+	c := newCouriers(t)
+	id := c.Ana.Does(work.SaveService{Title: new("Night ride"), Price: "30", Open: &[]string{"fri 18:00-24:00"}})
+	ana := webtest.OpenAsMember(t, c.Ana)
+	at := "/services/" + id.String()
+	if form, _ := webtest.FillForm(t, at, ana.Get(at), "save"); form.Values.Get("closes-0") != "00:00" {
+		t.Errorf("the field for a time has %q", form.Values.Get("closes-0"))
+	}
+	webtest.WantText(t, send(t, ana, at, "save", "opens-0", "19:00"), "19:00–24:00")
 }
 
 func TestDayChartHasEachVisitInItsColumns(t *testing.T) {

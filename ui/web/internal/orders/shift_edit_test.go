@@ -45,3 +45,11 @@ func TestEditedShiftIsTold(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chiara)
 	webtest.WantOnPage(t, c, "/news", "now has fewer places")
 }
+
+func TestLaterStartKeepsTheLengthOfAShift(t *testing.T) {
+	t.Parallel()
+	_, ana, _ := nodetest.Willow(t, true)
+	id := ana.Does(work.OpenShift{Title: "Sweep", Start: "2099-01-05 16:00", End: "18:00"}).String()
+	page := send(t, webtest.OpenAsMember(t, ana), "/shifts/"+id+"/edit?date=1", "move", "start", "19:00")
+	webtest.WantText(t, page, "19:00–21:00")
+}

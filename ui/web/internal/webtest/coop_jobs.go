@@ -2,7 +2,6 @@ package webtest
 
 import (
 	"testing"
-	"time"
 
 	"coop/crdt/record"
 	"coop/crdt/rules/client"
@@ -58,10 +57,18 @@ func AskToCancel(t *testing.T, planner *nodetest.House, booking record.ID) recor
 	return id
 }
 
+// RefuseMeanwhile notes on a planner's device that the customer of an accepted booking was told that it is declined.
+func RefuseMeanwhile(t *testing.T, planner *nodetest.House, booking record.ID) {
+	t.Helper()
+	putRequest(t, planner, booking, func(r *view.CustomerRequest) {
+		r.Reply = view.Reply{State: view.ReplyManual, Held: true}
+	})
+}
+
 func putRequest(t *testing.T, h *nodetest.House, id record.ID, fill func(*view.CustomerRequest)) {
 	t.Helper()
 	err := h.Customers.Change(id, func(r *view.CustomerRequest) {
-		r.Received = time.Now()
+		r.Received = h.Now()
 		fill(r)
 	})
 	if err != nil {
