@@ -36,5 +36,6 @@ func Restore(t testing.TB, street *Street, backup []byte, words, device string) 
 	h.openHome()
 	h.start()
 	h.t.Cleanup(h.Close)
+	h.See() // as in "coop backup restore": the node's first pass adds the device
 	return h
 }
