@@ -281,7 +281,7 @@ func reopened(t *testing.T, h *history.History, l *consensus.Log) *consensus.Log
 	t.Helper()
 	cache := saved(l)
 	was := slices.Clone(cache)
-	again, rest, err := consensus.Open(h, cache)
+	again, rest, err := consensus.Open(h, cache, nil)
 	if err != nil || len(rest) > 0 {
 		t.Fatalf("%d bytes are left, %v", len(rest), err)
 	}
@@ -352,7 +352,7 @@ func TestOpenAddsRecordsNewerThanCache(t *testing.T) {
 				g.add(signed[i], i)
 			}
 			var err error
-			if g.l, _, err = consensus.Open(g.h, cache); err != nil {
+			if g.l, _, err = consensus.Open(g.h, cache, nil); err != nil {
 				t.Fatal(err)
 			}
 			f.settle()
@@ -386,11 +386,11 @@ func TestOpenRefusesUnusableCache(t *testing.T) {
 	}
 	good := saved(f.l)
 	for n := range good {
-		if _, _, err := consensus.Open(f.h, good[:n]); err == nil {
+		if _, _, err := consensus.Open(f.h, good[:n], nil); err == nil {
 			t.Errorf("%d of %d bytes are taken", n, len(good))
 		}
 	}
-	if _, _, err := consensus.Open(newHistory(), good); err == nil {
+	if _, _, err := consensus.Open(newHistory(), good, nil); err == nil {
 		t.Error("a history that lacks the records is taken")
 	}
 }

@@ -41,7 +41,7 @@ type keptBranch struct {
 // keptWaves holds the leaders from a cache, sorted by wave. Few are ever needed
 // again.
 type keptWaves struct {
-	leaders   []keptLeader
+	leaders   column.List[keptLeader]
 	witnesses column.List[witness]
 }
 
@@ -51,25 +51,17 @@ type keptLeader struct {
 	approvals, supports column.Run
 }
 
-func (k *keptWaves) add(ref history.Ref, wave int, approvals, supports []witness) {
-	l := keptLeader{ref, int32(wave), k.witnesses.Add(approvals...), k.witnesses.Add(supports...)}
-	k.leaders = append(k.leaders, l)
-}
-
 // leadersIn returns the leaders of a wave, loading them from the cache on first
 // use.
 func (e *epoch) leadersIn(no int) wave {
 	w, made := e.waves[no]
-	all := e.kept.leaders
-	if made || len(all) == 0 || no > int(all[len(all)-1].wave) {
+	all := &e.kept.leaders
+	if made || all.Len() == 0 || no > int(all.At(all.Len()-1).wave) {
 		return w
 	}
-	from := sort.Search(len(all), func(i int) bool { return int(all[i].wave) >= no })
-	for _, k := range all[from:] {
-		if int(k.wave) != no {
-			break
-		}
-		w = e.withLeader(w, e.loadLeader(k))
+	from := sort.Search(all.Len(), func(i int) bool { return int(all.At(i).wave) >= no })
+	for i := from; i < all.Len() && int(all.At(i).wave) == no; i++ {
+		w = e.withLeader(w, e.loadLeader(*all.At(i)))
 	}
 	e.waves[no] = w
 	return w
@@ -110,36 +102,65 @@ func (l *Log) Save(w io.Writer) {
 
 func (e *epoch) save(w io.Writer) {
 	var branches []keptBranch
-	var blocks [][]block
+	var blocks []column.List[block]
 	for _, br := range e.branches {
 		branches = append(branches, keptBranch{br.no, int32(br.seat), int32(br.blocks.Len()), uint32(br.from)})
-		blocks = append(blocks, br.blocks.Kept, br.blocks.Added)
+		blocks = append(blocks, br.blocks)
 	}
-	waves := e.keepWaves()
 	column.Write(w, branches)
-	column.Write(w, blocks...)
-	column.Write(w, waves.leaders)
-	column.Write(w, waves.witnesses.Added)
-	column.Write(w, e.handed)
+	column.WriteList(w, blocks...)
+	e.saveWaves(w)
+	column.WriteList(w, column.List[history.Ref]{Added: e.handed})
 }
 
-// keepWaves returns all leaders in cache form, without loading those that exist
-// only in the old cache.
-func (e *epoch) keepWaves() (all keptWaves) {
-	old := e.kept
+// saveWaves writes the columns of [keptWaves]. It makes three passes, so that they are never
+// in the heap as a whole.
+func (e *epoch) saveWaves(w io.Writer) {
+	var numLeaders, numWitnesses int
+	e.visitLeaders(func(_ history.Ref, _ int, approvals, supports []witness) {
+		numLeaders++
+		numWitnesses += len(approvals) + len(supports)
+	})
+
+	leaders := column.NewWriter[keptLeader](w, numLeaders)
+	var run column.Run
+	nextRun := func(of []witness) column.Run {
+		run = column.Run{From: run.From + run.Len, Len: uint32(len(of))}
+		return run
+	}
+	e.visitLeaders(func(ref history.Ref, wave int, approvals, supports []witness) {
+		leaders.Add(keptLeader{ref, int32(wave), nextRun(approvals), nextRun(supports)})
+	})
+	leaders.Close()
+
+	witnesses := column.NewWriter[witness](w, numWitnesses)
+	e.visitLeaders(func(_ history.Ref, _ int, approvals, supports []witness) {
+		witnesses.Add(approvals...)
+		witnesses.Add(supports...)
+	})
+	witnesses.Close()
+}
+
+// visitLeaders visits all leaders by wave, without loading those that exist only in
+// the old cache.
+func (e *epoch) visitLeaders(visit func(ref history.Ref, wave int, approvals, supports []witness)) {
+	old := &e.kept
+	next := 0 // in old.leaders
 	for no := range e.numWaves() {
 		w, made := e.waves[no]
 		for _, l := range w.leaders {
-			all.add(l.ref, no, l.approvals.blocks, l.supports.blocks)
+			visit(l.ref, no, l.approvals.blocks, l.supports.blocks)
 		}
-		for ; len(old.leaders) > 0 && int(old.leaders[0].wave) == no; old.leaders = old.leaders[1:] {
-			k := old.leaders[0]
+		for ; next < old.leaders.Len(); next++ {
+			k := old.leaders.At(next)
+			if int(k.wave) != no {
+				break
+			}
 			if !made {
-				all.add(k.ref, no, old.witnesses.Of(k.approvals), old.witnesses.Of(k.supports))
+				visit(k.ref, no, old.witnesses.Of(k.approvals), old.witnesses.Of(k.supports))
 			}
 		}
 	}
-	return all
 }
 
 var errCache = errors.New("cache of the minutes: it is cut off, or of another history or machine")
@@ -150,8 +171,9 @@ var errCache = errors.New("cache of the minutes: it is cut off, or of another hi
 //
 // Blocks are read in place, so loading costs one step per epoch and teller branch.
 // The caller must have verified by checksum that b is intact and belongs to h. It
-// must be 8-byte aligned and must not change while the log is in use.
-func Open(h *history.History, b []byte) (l *Log, rest []byte, err error) {
+// must be 8-byte aligned and must not change while the log is in use. Pages is the
+// cache's bulk, or nil.
+func Open(h *history.History, b []byte, pages column.Pages) (l *Log, rest []byte, err error) {
 	var s snapshot
 	if record.Unmarshal(column.Read[byte](&b), &s) != nil || len(s.Epochs) == 0 || int(s.Added) > h.Len() {
 		return nil, nil, errCache
@@ -168,7 +190,7 @@ func Open(h *history.History, b []byte) (l *Log, rest []byte, err error) {
 		if err := checkTellers(k.Tellers); err != nil {
 			return nil, nil, fmt.Errorf("cache of the minutes: %w", err)
 		}
-		b = l.openEpoch(k.Anchor, k.Tellers).resume(k, b)
+		b = l.openEpoch(k.Anchor, k.Tellers).resume(k, b, pages)
 		if b == nil {
 			return nil, nil, errCache
 		}
@@ -179,18 +201,21 @@ func Open(h *history.History, b []byte) (l *Log, rest []byte, err error) {
 
 // resume loads what save wrote and returns the remaining bytes, or nil if b is
 // truncated.
-func (e *epoch) resume(k keptEpoch, b []byte) []byte {
+func (e *epoch) resume(k keptEpoch, b []byte, pages column.Pages) []byte {
 	branches := column.Read[keptBranch](&b)
-	blocks := column.Read[block](&b)
-	e.kept.leaders = column.Read[keptLeader](&b)
-	e.kept.witnesses.Kept = column.Read[witness](&b)
-	e.handed = column.Read[history.Ref](&b)
+	blocks := column.ReadList[block](&b, pages)
+	e.kept.leaders = column.ReadList[keptLeader](&b, pages)
+	e.kept.witnesses = column.ReadList[witness](&b, pages)
+	handed := column.ReadList[history.Ref](&b, pages)
 	if b == nil {
 		return nil
 	}
+	e.handed = handed.Of(column.Run{Len: uint32(handed.Len())})
+	from := 0
 	for _, kb := range branches {
 		br := &branch{no: kb.no, from: uint64(kb.from), seat: int(kb.seat)}
-		br.blocks.Kept, blocks = blocks[:kb.blocks], blocks[kb.blocks:]
+		br.blocks = blocks.Kept(from, from+int(kb.blocks))
+		from += int(kb.blocks)
 		e.branches = append(e.branches, br)
 		e.numbered[br.no] = br
 	}

@@ -26,7 +26,7 @@ func FuzzRestore(f *testing.F) {
 	fold := cached(ana.c).Fold
 	tables := fold
 	column.Read[byte](&tables)
-	_, tables, err := consensus.Open(ana.c.History(), tables)
+	_, tables, err := consensus.Open(ana.c.History(), tables, nil)
 	if err != nil {
 		f.Fatal(err)
 	}

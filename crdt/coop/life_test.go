@@ -460,7 +460,7 @@ func cachedTables(t testing.TB, c *coop.Coop) []byte {
 	b := cached(c).Fold
 	head := slices.Clone(column.Read[byte](&b))
 	for courses := 0; ; courses++ {
-		l, rest, err := consensus.Open(c.History(), b)
+		l, rest, err := consensus.Open(c.History(), b, nil)
 		if err != nil {
 			equal(t, "there are minutes", courses > 0, true)
 			return append(head, b...)

@@ -136,6 +136,9 @@ type Stored struct {
 	// gains or loses its body.
 	Graph, Fold []byte
 
+	// GraphPages and FoldPages are the bulks of those caches, or nil. See package column.
+	GraphPages, FoldPages column.Pages
+
 	// Owner represents the caches' memory and may be nil. After a later successful
 	// Restore, only earlier snapshots of the state read that memory, and they keep
 	// Owner reachable.
@@ -156,7 +159,7 @@ func (s Stored) graph() *history.History {
 	if !f.isKnown() {
 		return history.New(admission)
 	}
-	h, err := history.Open(admission, cache)
+	h, err := history.Open(admission, cache, s.GraphPages)
 	if err != nil || !f.isReadable(h, h.Len()) {
 		return history.New(admission)
 	}
@@ -226,7 +229,7 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	for _, ref := range c.h.OfKind(member.KindForcedChange) {
 		c.noteForcedChange(ref)
 	}
-	restored, err = c.resume(s.Fold, s.Owner, anchors)
+	restored, err = c.resume(s.Fold, s.FoldPages, s.Owner, anchors)
 	if s.lacksMany(restored) {
 		return restored, ErrMany
 	} else if err != nil {
@@ -245,7 +248,10 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 // resume loads the state machine from a snapshot. It rejects a snapshot that
 // predates a stored anchor, which would let the log before that anchor be decided
 // again.
-func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, err error) {
+func (c *Coop) resume(b []byte, pages column.Pages, owner any, anchors []record.ID) (restored int, err error) {
+	if pages != nil {
+		owner = &table.Paged{Pages: pages, Owner: owner}
+	}
 	var head snapshotHead
 	if err = record.Unmarshal(column.Read[byte](&b), &head); err != nil {
 		return 0, err
@@ -255,7 +261,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	}
 	contents := EmptyContents()
 	library := document.NewLibrary(c.h, c.body, schemas())
-	branches, b, err := c.readBranches(head, b, owner)
+	branches, b, err := c.readBranches(head, b, pages, owner)
 	if err != nil {
 		return 0, err
 	}
@@ -289,11 +295,13 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 }
 
 // readBranches reads the branches of the log that follow the head of a snapshot.
-func (c *Coop) readBranches(head snapshotHead, b []byte, owner any) (branches []*branch, rest []byte, err error) {
+func (c *Coop) readBranches(head snapshotHead, b []byte, pages column.Pages, owner any) (
+	branches []*branch, rest []byte, err error,
+) {
 	by := head.Courses
 	orders := make([]*consensus.Log, len(by))
 	for i := range orders {
-		if orders[i], b, err = consensus.Open(c.h, b); err != nil {
+		if orders[i], b, err = consensus.Open(c.h, b, pages); err != nil {
 			return nil, nil, err
 		}
 	}

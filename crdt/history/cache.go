@@ -8,6 +8,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"sort"
 	"strings"
 
 	"coop/crdt/column"
@@ -29,9 +30,9 @@ func idPrefix(id record.ID) uint32 { return binary.BigEndian.Uint32(id[:]) }
 // Between returns the IDs of the admitted records from first to last, in no particular order. It visits only the
 // matches, and the records that were added since the cache was loaded.
 func (h *History) Between(first, last record.ID) (found []record.ID) {
-	at, _ := slices.BinarySearchFunc(h.places, first, h.comparePlace)
-	for ; at < len(h.places) && h.comparePlace(h.places[at], last) <= 0; at++ {
-		found = append(found, h.ID(h.places[at].ref))
+	at, _ := h.searchPlaces(first)
+	for ; at < h.places.Len() && h.comparePlace(*h.places.At(at), last) <= 0; at++ {
+		found = append(found, h.ID(h.places.At(at).ref))
 	}
 	for id := range h.byID {
 		if id.Compare(first) >= 0 && id.Compare(last) <= 0 {
@@ -39,6 +40,11 @@ func (h *History) Between(first, last record.ID) (found []record.ID) {
 		}
 	}
 	return found
+}
+
+// searchPlaces returns the index that id has or would have among the places, and whether it is there.
+func (h *History) searchPlaces(id record.ID) (at int, found bool) {
+	return sort.Find(h.places.Len(), func(i int) int { return -h.comparePlace(*h.places.At(i), id) })
 }
 
 func (h *History) comparePlace(p place, id record.ID) int {
@@ -70,18 +76,21 @@ type keptClaim struct {
 func (h *History) Save(w io.Writer, headerOnly []Ref) {
 	vertices, spans := h.keepClocks()
 	var branches []keptBranch
-	var refs column.List[Ref]
+	var refs []column.List[Ref]
+	var run column.Run
 	for _, b := range h.branches {
-		branches = append(branches, keptBranch{b.device, b.owner, b.from, refs.Add(b.refs...)})
+		run = column.Run{From: run.From + run.Len, Len: uint32(len(b.refs))}
+		branches = append(branches, keptBranch{b.device, b.owner, b.from, run})
+		refs = append(refs, column.List[Ref]{Added: b.refs})
 	}
 	column.Write(w, []uint32{cacheVersion})
-	column.Write(w, h.vertices.Kept, vertices)
-	column.Write(w, h.parents.Kept, h.parents.Added)
-	column.Write(w, h.entries.Kept, h.entries.Added)
-	column.Write(w, spans.Kept, spans.Added)
-	column.Write(w, h.allPlaces())
+	column.WriteList(w, vertices)
+	column.WriteList(w, h.parents)
+	column.WriteList(w, h.entries)
+	column.WriteList(w, spans)
+	h.savePlaces(w)
 	column.Write(w, branches)
-	column.Write(w, refs.Added)
+	column.WriteList(w, refs...)
 	column.Write(w, h.Heads())
 	column.Write(w, headerOnly)
 	column.Write(w, keepClaims(h.devices))
@@ -89,10 +98,10 @@ func (h *History) Save(w io.Writer, headerOnly []Ref) {
 	column.Write(w, []byte(strings.Join(h.kinds, " ")))
 }
 
-// keepClocks returns the added vertices with their clocks' span indexes, and the
+// keepClocks returns the vertices with their clocks' span indexes, and the
 // spans of all clocks. Spans that are shared in memory stay shared.
-func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
-	spans := column.List[keptSpan]{Kept: h.spans}
+func (h *History) keepClocks() (column.List[vertex], column.List[keptSpan]) {
+	spans := h.spans
 	numbers := map[*span]uint32{nil: 0}
 	if spans.Len() == 0 {
 		spans.Add(keptSpan{})
@@ -113,10 +122,12 @@ func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
 		}
 		return no
 	}
-	vertices := slices.Clone(h.vertices.Added)
-	for i := range vertices {
-		if n := &vertices[i]; n.hops == 0 {
-			c := h.clocks[Ref(len(h.vertices.Kept)+i)]
+	vertices := h.vertices
+	vertices.Added = slices.Clone(vertices.Added)
+	firstAdded := h.Len() - len(vertices.Added)
+	for i := range vertices.Added {
+		if n := &vertices.Added[i]; n.hops == 0 {
+			c := h.clocks[Ref(firstAdded+i)]
 			n.top = keep(c.top, c.high)
 			n.high = uint8(c.high)
 		}
@@ -124,18 +135,28 @@ func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
 	return vertices, spans
 }
 
-func (h *History) allPlaces() []place {
-	all := slices.Grow(slices.Clone(h.places), len(h.byID))
+// savePlaces writes the index by ID, merging the added records into the cached one.
+func (h *History) savePlaces(w io.Writer) {
+	added := make([]place, 0, len(h.byID))
 	for id, ref := range h.byID {
-		all = append(all, place{idPrefix(id), ref})
+		added = append(added, place{idPrefix(id), ref})
 	}
-	slices.SortFunc(all, func(a, b place) int {
+	slices.SortFunc(added, func(a, b place) int {
 		if a.begins != b.begins {
 			return cmp.Compare(a.begins, b.begins)
 		}
 		return h.comparePlace(a, h.ID(b.ref))
 	})
-	return all
+	all := column.NewWriter[place](w, h.places.Len()+len(added))
+	copied := 0
+	for _, p := range added {
+		at, _ := h.searchPlaces(h.ID(p.ref))
+		all.Copy(h.places.Kept(copied, at))
+		all.Add(p)
+		copied = at
+	}
+	all.Copy(h.places.Kept(copied, h.places.Len()))
+	all.Close()
 }
 
 func keepClaims(of map[record.Key][]claim) (all []keptClaim) {
@@ -152,17 +173,17 @@ func keepClaims(of map[record.Key][]claim) (all []keptClaim) {
 //
 // Records are read in place, so loading costs one step per branch. The caller must
 // have verified by checksum that b is intact. It must be 8-byte aligned and must
-// not change while the history is in use.
-func Open(rules Rules, b []byte) (*History, error) {
+// not change while the history is in use. Pages is the cache's bulk, or nil.
+func Open(rules Rules, b []byte, pages column.Pages) (*History, error) {
 	h := New(rules)
 	version := column.Read[uint32](&b)
-	h.vertices.Kept = column.Read[vertex](&b)
-	h.parents.Kept = column.Read[Ref](&b)
-	h.entries.Kept = column.Read[entry](&b)
-	h.spans = column.Read[keptSpan](&b)
-	h.places = column.Read[place](&b)
+	h.vertices = column.ReadList[vertex](&b, pages)
+	h.parents = column.ReadList[Ref](&b, pages)
+	h.entries = column.ReadList[entry](&b, pages)
+	h.spans = column.ReadList[keptSpan](&b, pages)
+	h.places = column.ReadList[place](&b, pages)
 	branches := column.Read[keptBranch](&b)
-	refs := column.List[Ref]{Kept: column.Read[Ref](&b)}
+	refs := column.ReadList[Ref](&b, pages)
 	heads := column.Read[Ref](&b)
 	headerOnly := column.Read[Ref](&b)
 	devices := column.Read[keptClaim](&b)
@@ -204,7 +225,7 @@ func (h *History) fullClock(ref Ref) clock {
 func (h *History) loadSpan(no uint32, high int) *span {
 	s := h.thawed[no]
 	if s == nil && no != 0 {
-		k := h.spans[no]
+		k := h.spans.At(int(no))
 		s = (&span{seq: k[0]})
 		if high > 0 {
 			*s = span{halves: [2]*span{h.loadSpan(k[0], high-1), h.loadSpan(k[1], high-1)}}
@@ -225,7 +246,7 @@ func (h *History) fullClockAt(ref Ref, branch int32) uint32 {
 	}
 	no := n.top
 	for bit := int(n.high) - 1; bit >= 0; bit-- {
-		no = h.spans[no][branch>>bit&1]
+		no = h.spans.At(int(no))[branch>>bit&1]
 	}
-	return h.spans[no][0]
+	return h.spans.At(int(no))[0]
 }

@@ -192,11 +192,21 @@ func (h *History) Wrote(device record.Key, from, to Ref) (refs []Ref) {
 
 // OfKind returns the records of a kind, in order of admission. If there are any,
 // it scans all records.
-func (h *History) OfKind(name string) (refs []Ref) {
+func (h *History) OfKind(name string) []Ref { return h.OfKindFrom(name, 0) }
+
+// OfKindFrom is like [History.OfKind] for the records from first on.
+func (h *History) OfKindFrom(name string, first Ref) (refs []Ref) {
 	no, known := h.kindNo[name]
-	for ref := Ref(0); known && int(ref) < h.Len(); ref++ {
-		if h.vertex(ref).kind == no {
-			refs = append(refs, ref)
+	if !known {
+		return nil
+	}
+	h.kindOf = slices.Grow(h.kindOf, h.Len()-len(h.kindOf))
+	for ref := len(h.kindOf); ref < h.Len(); ref++ {
+		h.kindOf = append(h.kindOf, h.vertex(Ref(ref)).kind)
+	}
+	for i, kind := range h.kindOf[first:] {
+		if kind == no {
+			refs = append(refs, first+Ref(i))
 		}
 	}
 	return refs

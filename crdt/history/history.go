@@ -2,7 +2,6 @@ package history
 
 import (
 	"cmp"
-	"slices"
 
 	"coop/crdt/column"
 	"coop/crdt/record"
@@ -119,14 +118,15 @@ type History struct {
 	roots      map[record.Key][]claim
 	kinds      []string
 	kindNo     map[string]uint32
+	kindOf     []uint32 // the kinds of the first records, so that searches by kind need not read their vertices
 	forked     []record.Key
 	sorted     []Ref    // the heads sorted by ID, or nil if stale
 	digest     [32]byte // the hash of sorted
 	joiner
 
 	// The counterparts of byID and clocks for records loaded from a cache.
-	places []place // sorted by ID
-	spans  []keptSpan
+	places column.List[place] // sorted by ID
+	spans  column.List[keptSpan]
 	thawed map[uint32]*span
 }
 
@@ -164,8 +164,8 @@ func (h *History) Find(id record.ID) (Ref, bool) {
 	if ref, ok := h.byID[id]; ok {
 		return ref, true
 	}
-	if at, ok := slices.BinarySearchFunc(h.places, id, h.comparePlace); ok {
-		return h.places[at].ref, true
+	if at, ok := h.searchPlaces(id); ok {
+		return h.places.At(at).ref, true
 	}
 	return None, false
 }

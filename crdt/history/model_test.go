@@ -530,7 +530,7 @@ func reopened(t *testing.T, h *history.History) *history.History {
 	t.Helper()
 	var b bytes.Buffer
 	h.Save(&b, h.HeaderOnly())
-	h, err := history.Open(rules(), b.Bytes())
+	h, err := history.Open(rules(), b.Bytes(), nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"unsafe"
 
+	"coop/crdt/column"
 	"coop/crdt/record"
 )
 
@@ -55,8 +56,9 @@ func (c codec) key(b []byte) (unsafe.Pointer, error) {
 // cachedRows holds encoded rows in key order. It is immutable apart from memoized decoding, and
 // safe for concurrent use.
 type cachedRows struct {
-	rows, ends []byte
-	owner      any // keeps the memory of rows and ends alive
+	rows, ends column.Region
+	owner      any    // keeps the memory of rows and ends alive
+	paged      *Paged // nil unless rows and ends are in pages
 	decode     codec
 	prefix     prefixFunc
 	parts      []atomic.Pointer[part]
@@ -65,19 +67,25 @@ type cachedRows struct {
 
 // part memoizes the decoding of [stride] consecutive rows.
 type part struct {
-	first item                   // key of the first row
-	rows  [stride]unsafe.Pointer // read and written atomically
+	first item                        // key of the first row
+	rows  atomic.Pointer[decodedRows] // nil until a row is decoded
 }
 
-func (k *cachedRows) len() int { return len(k.ends) / endLen }
+// decodedRows holds the rows of a [part] that were decoded. Each is read and written atomically.
+type decodedRows [stride]unsafe.Pointer
+
+func (k *cachedRows) len() int { return k.ends.Len() / endLen }
 
 // begin returns the offset of row at. For at == k.len(), it returns the end of the last row.
-func (k *cachedRows) begin(at int) uint64 {
+func (k *cachedRows) begin(at int) int {
 	if at == 0 {
 		return 0
 	}
-	return binary.LittleEndian.Uint64(k.ends[(at-1)*endLen:])
+	return int(binary.LittleEndian.Uint64(k.ends.Slice((at-1)*endLen, at*endLen)))
 }
+
+// encoded returns the encoding of a row.
+func (k *cachedRows) encoded(at int) []byte { return k.rows.Slice(k.begin(at), k.begin(at+1)) }
 
 func (k *cachedRows) part(no int) *part {
 	if k.parts[no].Load() == nil {
@@ -86,32 +94,57 @@ func (k *cachedRows) part(no int) *part {
 	return k.parts[no].Load()
 }
 
+// memoized returns a row if it is decoded already, and otherwise nil.
+func (k *cachedRows) memoized(at int) unsafe.Pointer {
+	if rows := k.part(at / stride).rows.Load(); rows != nil {
+		return atomic.LoadPointer(&rows[at%stride])
+	}
+	return nil
+}
+
 func (k *cachedRows) row(at int) unsafe.Pointer {
-	decoded := &k.part(at / stride).rows[at%stride]
-	if row := atomic.LoadPointer(decoded); row != nil {
+	if row := k.memoized(at); row != nil {
 		return row
 	}
-	row, _, err := k.decode.row(k.rows[k.begin(at):])
+	encoded := k.encoded(at)
+	row, _, err := k.decode.row(encoded)
 	k.wasRead(err)
 	if !k.transient {
-		atomic.StorePointer(decoded, row)
+		k.memoize(at, row, len(encoded))
 	}
 	return row
+}
+
+// memoize retains a decoded row. Concurrent calls may lose one, which is then decoded again.
+func (k *cachedRows) memoize(at int, row unsafe.Pointer, encodedLen int) {
+	p := k.part(at / stride)
+	bytes := int(k.decode.pairType.Size()) + decodedPerEncodedByte*encodedLen
+	rows := p.rows.Load()
+	if rows == nil {
+		rows = new(decodedRows)
+		bytes += int(unsafe.Sizeof(*rows))
+		p.rows.Store(rows)
+	}
+	atomic.StorePointer(&rows[at%stride], row)
+	if k.paged != nil {
+		k.paged.retain(p, bytes)
+	}
 }
 
 // key returns the key of a row. An ID is read in place, so the caller must end with [cachedRows.wasRead].
 func (k *cachedRows) key(at int) unsafe.Pointer {
 	switch {
 	case k.decode.keyType == reflect.TypeFor[record.ID]():
-		return unsafe.Pointer((*record.ID)(k.rows[k.begin(at):][idStart:idEnd]))
-	case k.len() <= maxMemoizedRows || atomic.LoadPointer(&k.part(at / stride).rows[at%stride]) != nil:
+		begin := k.begin(at)
+		return unsafe.Pointer((*record.ID)(k.rows.Slice(begin+idStart, begin+idEnd)))
+	case k.len() <= maxMemoizedRows || k.memoized(at) != nil:
 		return k.row(at)
 	}
 	return k.decodeKey(at)
 }
 
 func (k *cachedRows) decodeKey(at int) unsafe.Pointer {
-	key, err := k.decode.key(k.rows[k.begin(at):])
+	key, err := k.decode.key(k.encoded(at))
 	k.wasRead(err)
 	return key
 }
@@ -125,65 +158,111 @@ func (k *cachedRows) wasRead(err error) {
 	}
 }
 
-// encode visits all rows in order. It calls changed with the encoding of each changed row, and kept
-// with each range of unchanged cached rows. It decodes only the keys needed to find those ranges.
-func (t *tree) encode(changed func(row []byte), kept func(from, to int)) {
+// A piece is a range of unchanged cached rows, and the changed row that follows it.
+type piece struct {
+	from, to int
+	changed  []byte // the row's encoding, or nil
+}
+
+// encode visits all rows in order. It decodes only the keys needed to find the ranges of the pieces.
+func (t *tree) encode(visit func(piece)) {
 	from := 0
 	changes(t).Scan(func(i item) bool {
 		to, hidden := t.search(i.key)
-		kept(from, to)
+		p := piece{from: from, to: to}
+		if i.isRow() {
+			p.changed = record.Marshal(reflect.NewAt(t.row, i.key).Interface())
+		}
+		visit(p)
 		from = to
 		if hidden {
 			from++
 		}
-		if i.isRow() {
-			changed(record.Marshal(reflect.NewAt(t.row, i.key).Interface()))
-		}
 		return true
 	})
-	kept(from, t.cached.len())
+	visit(piece{from: from, to: t.cached.len()})
+}
+
+// A countingWriter counts what it writes, and writes nothing after an error.
+type countingWriter struct {
+	to  io.Writer
+	n   int64
+	err error
+}
+
+func (w *countingWriter) Write(b []byte) (n int, err error) {
+	if w.err == nil && len(b) > 0 {
+		n, w.err = w.to.Write(b)
+		w.n += int64(n)
+	}
+	return n, w.err
 }
 
 // writeTo writes the row count and the rows. A negative count means that the rows' end offsets come
-// first.
+// first, unless it is [pagedMark].
 func (t *tree) writeTo(w io.Writer) (n int64, err error) {
-	write := func(b []byte) {
-		if err == nil && len(b) > 0 {
-			var k int
-			k, err = w.Write(b)
-			n += int64(k)
-		}
-	}
 	k := t.cached
 	defer k.wasRead(nil)
-	if _, cache := w.(Cache); !cache || t.len <= maxEagerRows {
-		write(record.Marshal(t.len))
-		t.encode(write, func(from, to int) { write(k.rows[k.begin(from):k.begin(to)]) })
-		return n, err
+	out := &countingWriter{to: w}
+	cache, isCache := w.(Cache)
+	if !isCache || t.len <= maxEagerRows {
+		out.Write(record.Marshal(t.len))
+		t.encode(func(p piece) { k.writeRows(out, p) })
+		return out.n, out.err
 	}
-	var runs [][]byte
-	ends, end := make([]byte, 0, t.len*endLen), uint64(0)
-	ended := func(rowLen uint64) {
-		end += rowLen
-		ends = binary.LittleEndian.AppendUint64(ends, end)
-	}
-	t.encode(func(row []byte) {
-		runs = append(runs, row)
-		ended(uint64(len(row)))
-	}, func(from, to int) {
-		if from < to {
-			runs = append(runs, k.rows[k.begin(from):k.begin(to)])
-		}
-		for at := from; at < to; at++ {
-			ended(k.begin(at+1) - k.begin(at))
-		}
+	var pieces []piece
+	length := t.len * endLen
+	t.encode(func(p piece) {
+		pieces = append(pieces, p)
+		length += k.begin(p.to) - k.begin(p.from) + len(p.changed)
 	})
-	write(record.Marshal(-t.len))
-	write(ends)
-	for _, run := range runs {
-		write(run)
+	if bulk := column.BulkFor(cache.Writer, length); bulk != nil {
+		out.Write(record.Marshal(pagedMark))
+		out.Write(record.Marshal(pagedPlace{Rows: uint32(t.len), Offset: uint64(bulk.Len()), Length: uint64(length)}))
+		out.to = bulk
+	} else {
+		out.Write(record.Marshal(-t.len))
 	}
-	return n, err
+	k.writeEnds(out, pieces)
+	for _, p := range pieces {
+		k.writeRows(out, p)
+	}
+	return out.n, out.err
+}
+
+func (k *cachedRows) writeRows(w io.Writer, p piece) {
+	if p.from < p.to {
+		kept := k.rows.Cut(k.begin(p.from), k.begin(p.to))
+		kept.CopyTo(w)
+	}
+	w.Write(p.changed)
+}
+
+// writeEnds writes the end offset of each row of the pieces.
+func (k *cachedRows) writeEnds(w io.Writer, pieces []piece) {
+	buffer := make([]byte, 0, column.PageBytes)
+	end := 0
+	add := func() {
+		buffer = binary.LittleEndian.AppendUint64(buffer, uint64(end))
+		if len(buffer) == cap(buffer) {
+			w.Write(buffer)
+			buffer = buffer[:0]
+		}
+	}
+	for _, p := range pieces {
+		shift := end - k.begin(p.from)
+		for ends := k.ends.Cut(p.from*endLen, p.to*endLen); ends.Len() > 0; {
+			for b := ends.Next(); len(b) > 0; b = b[endLen:] {
+				end = int(binary.LittleEndian.Uint64(b)) + shift
+				add()
+			}
+		}
+		if p.changed != nil {
+			end += len(p.changed)
+			add()
+		}
+	}
+	w.Write(buffer)
 }
 
 // Read fills an empty table from the output of [Table.WriteTo] and returns the remaining bytes. Use
@@ -191,7 +270,7 @@ func (t *tree) writeTo(w io.Writer) (n int64, err error) {
 //
 // Rows that were written to a [Cache] are decoded lazily from b. The caller must have verified b
 // with a checksum, and b must not change while owner is reachable. The table and its clones keep
-// owner reachable.
+// owner reachable. If the cache has a bulk, owner must be a [*Paged].
 //
 //go:noinline
 func (t untyped) Read(b []byte, owner any) (rest []byte, err error) {
@@ -207,8 +286,12 @@ func (t *tree) read(b []byte, owner any, decode codec) (rest []byte, err error) 
 	if b, err = record.UnmarshalFirst(b, &n); err != nil {
 		return nil, err
 	}
+	if n == pagedMark {
+		return t.readPaged(b, owner, decode)
+	}
 	if n < 0 {
-		return t.adoptRows(b, -int(n), owner, decode)
+		length, err := t.adoptRows(column.InPlace(b), -int(n), owner, decode)
+		return b[length:], err
 	}
 	for range n {
 		var row unsafe.Pointer
@@ -223,23 +306,25 @@ func (t *tree) read(b []byte, owner any, decode codec) (rest []byte, err error) 
 	return b, nil
 }
 
-// adoptRows installs n indexed rows from b without decoding them, except for the first as a check
-// of their type.
-func (t *tree) adoptRows(b []byte, n int, owner any, decode codec) (rest []byte, err error) {
-	if n <= maxEagerRows || n > len(b)/endLen {
-		return nil, errors.New("its ends are cut off")
+// adoptRows installs the n indexed rows at the start of r, and returns their length with the index.
+// It decodes only the first, as a check of their type.
+func (t *tree) adoptRows(r column.Region, n int, owner any, decode codec) (length int, err error) {
+	if n <= maxEagerRows || n > r.Len()/endLen {
+		return 0, errors.New("its ends are cut off")
 	}
-	k := &cachedRows{ends: b[:n*endLen], owner: owner, decode: decode, prefix: t.prefix,
+	k := &cachedRows{ends: r.Cut(0, n*endLen), owner: owner, decode: decode, prefix: t.prefix,
 		parts: make([]atomic.Pointer[part], (n-1)/stride+1)}
-	if b = b[n*endLen:]; k.begin(n) > uint64(len(b)) {
-		return nil, errors.New("its rows are cut off")
+	first, all := k.begin(1), k.begin(n)
+	if first < 0 || first > all || all > r.Len()-n*endLen {
+		return 0, errors.New("its rows are cut off")
 	}
-	k.rows, rest = b[:k.begin(n)], b[k.begin(n):]
-	if _, _, err := decode.row(k.rows); err != nil {
-		return nil, err
+	length = n*endLen + all
+	k.rows = r.Cut(n*endLen, length)
+	if _, _, err := decode.row(k.encoded(0)); err != nil {
+		return 0, err
 	}
 	t.cached, t.len = k, n
-	return rest, nil
+	return length, nil
 }
 
 // Read fills empty tables from the output of [Write] and returns the remaining bytes. See

@@ -61,10 +61,8 @@ func Accumulate[T any](v *View, name, kind string, add func(T, history.Ref) T) (
 			done = read.length
 		}
 	}
-	for ref := history.Ref(done); int(ref) < h.Len(); ref++ {
-		if h.At(ref).Kind == kind {
-			value = add(value, ref)
-		}
+	for _, ref := range h.OfKindFrom(kind, history.Ref(done)) {
+		value = add(value, ref)
 	}
 	if v.Cache != nil {
 		v.Cache.keep(name, derived{prefixOf(h.Len()), value})
