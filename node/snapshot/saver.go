@@ -38,13 +38,6 @@ const (
 	unsavedRatio = 1000
 )
 
-// maxInHeap returns how many records, of 3 to 6 kB each, a co-op may hold in the
-// heap in addition to kept records that it reads from caches. At that limit it
-// switches to new caches; an idle node switches at half of it. The limit grows
-// slowly, because each switch rewrites everything: a million records take 25
-// switches.
-func maxInHeap(kept int) int { return max(heaplimit.Records, kept/32) }
-
 // maxActsInHeap is a second limit, for operations, whose state takes most of an initial sync's memory. It grows with
 // the co-op until [maxInHeap] takes over, so that all switches together write a few times the final caches.
 func maxActsInHeap(kept int) int { return max(heaplimit.Acts, kept/3) }
@@ -104,7 +97,9 @@ func (s *Saver) restore(stored coop.Stored) (covers int, err error) {
 	f := &snapshot{s.Store.OpenCache(store.Graph), s.Store.OpenCache(store.Fold)}
 	stored.Load = s.Load
 	stored.Graph = f.graph.Bytes
+	stored.GraphPages = f.graph.Pages()
 	stored.Fold = f.fold.Bytes
+	stored.FoldPages = f.fold.Pages()
 	stored.Owner = f
 	if covers, err = s.Coop.Restore(stored); err == nil {
 		s.covers, s.mapped, s.current, f = covers, covers, f, s.current

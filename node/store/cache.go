@@ -15,6 +15,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"coop/crdt/column"
 	"coop/crdt/reason"
 	"coop/node/files"
 )
@@ -148,6 +149,9 @@ func (s *Store) OpenCache(name string) (c Sealed) {
 	}
 	return Sealed{b, seal, nil}
 }
+
+// Pages returns nil, because a cache that can be mapped needs no bulk.
+func (Sealed) Pages() column.Pages { return nil }
 
 // Intact reports whether c still matches its checksum. A mapped cache changes
 // with its file. Intact reads the file, so it cannot fault if that was truncated.

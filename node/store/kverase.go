@@ -1,7 +1,6 @@
 package store
 
 import (
-	"path"
 	"slices"
 
 	"coop/crdt/record"
@@ -9,7 +8,7 @@ import (
 )
 
 func (s *kvStore) Replace(positions []int, rs []*record.Record) error {
-	return s.overwrite(positions, rs, s.remove(path.Join(kvCacheDir, Graph)))
+	return s.overwrite(positions, rs, s.remove(cacheFile(Graph)))
 }
 
 // overwrite writes rs at positions, in as many transactions as needed. Each of them
@@ -35,7 +34,7 @@ func (s *kvStore) overwrite(positions []int, rs []*record.Record, changes ...kv.
 func (s *kvStore) Unscrubbed() bool { return s.exists(kvUnscrubbedFile) }
 
 // Scrub deletes the caches and has the file system drop all former contents,
-// including those of erased photos.
+// including those of erased photos. A bulk that is still in use stays on the disk, but its key does not.
 func (s *kvStore) Scrub() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -45,10 +44,13 @@ func (s *kvStore) Scrub() error {
 	caches, _ := s.fs.ReadDir(s.path(kvCacheDir)) // it may not exist
 	var changes []kv.Change
 	for _, name := range caches {
-		changes = append(changes, s.remove(path.Join(kvCacheDir, name)))
+		changes = append(changes, s.remove(cacheFile(name)))
 	}
 	if err := s.commit(changes...); err != nil {
 		return err
+	}
+	for _, name := range caches {
+		s.setBulk(name, nil)
 	}
 	if err := s.fs.Purge(); err != nil {
 		return s.classify(err)

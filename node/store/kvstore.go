@@ -16,6 +16,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/store/kv"
 	"coop/node/store/kvfs"
+	"coop/node/store/pagefile"
 )
 
 // The files of a [kvStore], relative to its directory.
@@ -51,11 +52,15 @@ type kvStore struct {
 
 	reading sync.Mutex
 	blocks  *simplelru.LRU[int, *block] // recently used blocks, which are immutable; guarded by reading
+
+	pageFiles *pagefile.Dir // nil if caches have no bulk
+	caching   sync.Mutex
+	bulks     map[string]*pagefile.File // of the stored caches, by name; guarded by caching
 }
 
 // openKV opens the store in dir. It writes nothing, so it works when the quota is
-// used up.
-func openKV(files *kvfs.FS, dir string) (*kvStore, error) {
+// used up. The bulks of its caches are all that disk holds, unless that is nil.
+func openKV(files *kvfs.FS, disk pagefile.Disk, dir string) (*kvStore, error) {
 	s := &kvStore{fs: files, dir: dir}
 	s.blocks, _ = simplelru.NewLRU[int, *block](maxCachedBlocks, nil) // the size is valid
 	b, err := s.readFile(kvCountFile)
@@ -70,6 +75,7 @@ func openKV(files *kvfs.FS, dir string) (*kvStore, error) {
 		s.count.Store(int64(count))
 	}
 	s.reserved.Store(s.exists(kvReserveFile))
+	s.openBulks(disk)
 	return s, nil
 }
 
@@ -112,6 +118,9 @@ func (s *kvStore) Close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.broken = s.classify(fs.ErrClosed)
+	if s.pageFiles != nil {
+		s.pageFiles.Close()
+	}
 	return nil
 }
 

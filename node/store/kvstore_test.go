@@ -28,7 +28,7 @@ func reopenKV(t *testing.T, host *kv.Memory) *kvStore {
 	t.Helper()
 	files, err := kvfs.Open(host)
 	mustKV(t, err)
-	s, err := openKV(files, "/store")
+	s, err := openKV(files, nil, "/store")
 	mustKV(t, err)
 	return s
 }
@@ -173,7 +173,7 @@ func TestKVDamageIsDetected(t *testing.T) {
 	}
 
 	mustKV(t, s.fs.Write(s.remove(kvCountFile)))
-	if _, err := openKV(s.fs, s.dir); !reason.Is(err, Damaged) {
+	if _, err := openKV(s.fs, nil, s.dir); !reason.Is(err, Damaged) {
 		t.Errorf("a store without its count opens with %v", err)
 	}
 }

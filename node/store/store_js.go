@@ -8,6 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/store/kv"
 	"coop/node/store/kvfs"
+	"coop/node/store/pagefile"
 )
 
 // A Store is an open store. One goroutine may append while any number read.
@@ -19,7 +20,7 @@ func Open(dir string) (*Store, error) {
 	if kvfs.Mounted() == nil {
 		return nil, errors.New("store: the file system is not mounted")
 	}
-	return openOn(kvfs.Mounted(), dir)
+	return openOn(kvfs.Mounted(), pagefile.Browser{}, dir)
 }
 
 // OpenMemory returns an empty store for tests.
@@ -28,11 +29,11 @@ func OpenMemory() (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	return openOn(files, "/")
+	return openOn(files, nil, "/")
 }
 
-func openOn(files *kvfs.FS, dir string) (*Store, error) {
-	s, err := openKV(files, dir)
+func openOn(files *kvfs.FS, disk pagefile.Disk, dir string) (*Store, error) {
+	s, err := openKV(files, disk, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -54,21 +55,8 @@ func OpenFixed(_ string, why error) (*Store, error) { return nil, why }
 // Fixed returns nil; see [OpenFixed].
 func (s *Store) Fixed() error { return nil }
 
-// A Sealed is a cache. It is in the heap, where it cannot change once its checksum
-// has been verified. The zero value is a missing cache.
-type Sealed struct{ Bytes []byte }
-
-// OpenCache is like Cache.
-func (s *Store) OpenCache(name string) Sealed { return Sealed{s.Cache(name)} }
-
-// Intact reports true.
-func (Sealed) Intact() bool { return true }
-
-// Truncated reports false.
-func (Sealed) Truncated() bool { return false }
-
-// Release leaves the cache to the garbage collector.
-func (Sealed) Release() {}
+// A Sealed is a cache that is in use.
+type Sealed = kvCache
 
 // Staging is memory for records that cannot be accepted yet.
 type Staging struct{ b []byte }

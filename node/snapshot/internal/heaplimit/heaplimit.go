@@ -6,5 +6,3 @@ var (
 	Records = maxRecords
 	Acts    = maxActs // operations, whose state takes most of an initial sync's memory
 )
-
-const maxRecords = 40_000

@@ -1,3 +1,0 @@
-package heaplimit
-
-const maxActs = maxRecords // a browser cannot map the caches

@@ -1,5 +1,0 @@
-//go:build !js
-
-package heaplimit
-
-const maxActs = 3_000
