@@ -70,4 +70,5 @@ var Subjects = []view.Subject{
 	work.ClientSubject,
 	networks.NetworkSubject,
 	computer.FromHomeSubject,
+	computer.PhoneLimitSubject(computer.MaxPhoneRecords),
 }

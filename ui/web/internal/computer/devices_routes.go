@@ -3,6 +3,7 @@ package computer
 import (
 	"coop/node/service/computer"
 	"coop/node/view"
+	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/people"
 )
@@ -32,6 +33,10 @@ var deviceSubject = kit.Subject{
 			computer.TaskDeletePhrase: {
 				Heading: f.Say("Recovery phrase"), Action: f.Say("Delete it here…"),
 				Path: kit.FixedPath("/words/check"),
+			},
+			computer.TaskPhoneLimit: {
+				Heading: f.Say("Phones"), Action: f.Say("Read more in Help"),
+				Path: kit.FixedPath(help.Embedded().Address("members/phone.md#very-large-co-ops")),
 			},
 			computer.TaskUpdate: {
 				Heading: f.Say("Update Coop"), Action: f.Say("How to update"),
