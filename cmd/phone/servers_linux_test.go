@@ -149,17 +149,35 @@ func newShop(t testing.TB) *shop {
 func newShopWithRules(t testing.TB, rules int64) *shop {
 	t.Helper()
 	needNetwork(t)
-	dir, err := os.MkdirTemp("", "shop") // it holds a Unix socket, so its path must be short
+	dir := shortTempDir(t)
+	foundIn(t, dir, start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Rules: rules})
+	return openShop(t, dir)
+}
+
+// shortTempDir returns a directory whose path is short enough for a Unix socket.
+func shortTempDir(t testing.TB) string {
+	t.Helper()
+	dir, err := os.MkdirTemp("", "shop")
 	check(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
+	return dir
+}
+
+// foundIn founds a co-op in an empty data directory.
+func foundIn(t testing.TB, dir string, as start.FoundAs) {
+	t.Helper()
 	dataDir, err := host.OpenKeys(t.Context(), dir, nil)
 	check(t, err)
 	_, err = host.Fill(dataDir, func(dataDir *keys.DataDir, s *store.Store) (string, error) {
-		as := start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Rules: rules}
 		return start.Found(dataDir, host.AppendTo(s), as, time.Now())
 	})
 	dataDir.Close()
 	check(t, err)
+}
+
+// openShop starts the node of a data directory.
+func openShop(t testing.TB, dir string) *shop {
+	t.Helper()
 	h := &host.Host{
 		Session: desktop.Session{Getenv: func(string) string { return dir }}, Observer: quietObserver{}, Now: time.Now,
 		Log: slog.New(slog.DiscardHandler), Agent: "coop test",

@@ -36,6 +36,20 @@ func addWeeklyOrders(s *shop, weeks int) (open record.ID, records int) {
 	s.do(decide.Vote{Proposal: credit.ID.String(), Option: "yes"})
 	var people *member.State
 	check(s.t, s.Node.Read(s.t.Context(), func(v *view.View) { people = v.State.People }))
+	records = s.appendRecords(func(teller *flood.Pen, _ int) []*record.Record {
+		c := &foodCoop{random: rand.New(rand.NewPCG(1, 1)), teller: teller, records: []*record.Record{teller.Last}}
+		open = c.writeWeeks(people, weeks)
+		return c.records[1:]
+	})
+	if problems := s.status().Full.Problems; len(problems) > 0 {
+		s.t.Fatalf("%d records were rejected, such as %+v", len(problems), problems[0])
+	}
+	return open, records
+}
+
+// appendRecords restarts the shop with the records that write returns, and returns the number of all. The shop must
+// have signed the last stored record.
+func (s *shop) appendRecords(write func(pen *flood.Pen, stored int) []*record.Record) (records int) {
 	s.Close()
 	dataDir, err := host.OpenKeys(s.t.Context(), s.dir, nil)
 	check(s.t, err)
@@ -43,11 +57,18 @@ func addWeeklyOrders(s *shop, weeks int) (open record.ID, records int) {
 	check(s.t, err)
 	last, err := stored.Record(stored.Count() - 1)
 	check(s.t, err)
-
-	c := &foodCoop{
-		random: rand.New(rand.NewPCG(1, 1)), teller: &flood.Pen{Key: dataDir.Device(), Last: last},
-		records: []*record.Record{last},
+	for batch := range slices.Chunk(write(&flood.Pen{Key: dataDir.Device(), Last: last}, stored.Count()), 500) {
+		check(s.t, stored.Append(batch))
 	}
+	records = stored.Count()
+	check(s.t, stored.Close())
+	dataDir.Close()
+	s.start()
+	return records
+}
+
+// writeWeeks admits the households, and writes their orders and payments. It returns the order that is still open.
+func (c *foodCoop) writeWeeks(people *member.State, weeks int) (open record.ID) {
 	c.members = flood.Enrol(people, c.teller.Key, 0, households,
 		func(kind string, body []byte) { c.write(c.teller, kind, body) })
 	yes := proposal.CastBody{Proposal: c.teller.Last.ID, Option: proposal.Yes}
@@ -60,18 +81,7 @@ func addWeeklyOrders(s *shop, weeks int) (open record.ID, records int) {
 		}
 	}
 	open, _ = c.fillOrder(weeks)
-
-	for batch := range slices.Chunk(c.records[1:], 500) {
-		check(s.t, stored.Append(batch))
-	}
-	records = stored.Count()
-	check(s.t, stored.Close())
-	dataDir.Close()
-	s.start()
-	if problems := s.status().Full.Problems; len(problems) > 0 {
-		s.t.Fatalf("%d records were rejected, such as %+v", len(problems), problems[0])
-	}
-	return open, records
+	return open
 }
 
 // write adds a record. The teller acknowledges each one of a member by itself, as an always-on computer does.
