@@ -131,6 +131,42 @@ func (k *cachedRows) memoize(at int, row unsafe.Pointer, encodedLen int) {
 	}
 }
 
+// Paged is the owner to pass to [Table.Read] for a cache with a bulk. It also bounds the decoded rows that all tables
+// of that cache retain, so that reading a whole table does not move it into the heap.
+type Paged struct {
+	Pages column.Pages
+	Owner any // keeps Pages open
+
+	retained atomic.Pointer[retainedPart] // the latest part that has gained a decoded row
+}
+
+// A retainedPart is an entry in a list of the parts that have decoded rows.
+type retainedPart struct {
+	part    *part
+	bytes   int // the estimated size of the rows of this entry and all earlier ones
+	earlier *retainedPart
+}
+
+// maxRetainedBytes limits [retainedPart.bytes]. A decoded row takes about three times its encoding.
+const maxRetainedBytes, decodedPerEncodedByte = 12 << 20, 3
+
+// retain accounts for bytes that were added to the decoded rows of a part. At the limit, it drops all such rows.
+func (c *Paged) retain(p *part, bytes int) {
+	latest := &retainedPart{part: p}
+	for added := false; !added; added = c.retained.CompareAndSwap(latest.earlier, latest) {
+		latest.earlier = c.retained.Load()
+		latest.bytes = bytes + int(unsafe.Sizeof(*latest))
+		if latest.earlier != nil {
+			latest.bytes += latest.earlier.bytes
+		}
+	}
+	if latest.bytes > maxRetainedBytes {
+		for r := c.retained.Swap(nil); r != nil; r = r.earlier {
+			r.part.rows.Store(nil)
+		}
+	}
+}
+
 // key returns the key of a row. An ID is read in place, so the caller must end with [cachedRows.wasRead].
 func (k *cachedRows) key(at int) unsafe.Pointer {
 	switch {

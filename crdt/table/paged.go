@@ -2,42 +2,10 @@ package table
 
 import (
 	"errors"
-	"sync"
 
 	"coop/crdt/column"
 	"coop/crdt/record"
 )
-
-// Paged is the owner to pass to [Table.Read] for a cache with a bulk. It also bounds the decoded rows that all tables
-// of that cache retain, so that reading a whole table does not move it into the heap.
-type Paged struct {
-	Pages column.Pages
-	Owner any // keeps Pages open
-
-	mu       sync.Mutex
-	retained []*part // the parts that have decoded rows
-	bytes    int     // their estimated size
-}
-
-// maxRetainedBytes limits [Paged.bytes]. A decoded row takes about three times its encoding.
-const maxRetainedBytes, decodedPerEncodedByte = 12 << 20, 3
-
-// retain accounts for bytes that were added to the decoded rows of a part. At the limit, it drops all such rows.
-func (c *Paged) retain(p *part, bytes int) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if len(c.retained) == 0 || c.retained[len(c.retained)-1] != p {
-		c.retained = append(c.retained, p)
-	}
-	c.bytes += bytes
-	if c.bytes > maxRetainedBytes {
-		for _, p := range c.retained {
-			p.rows.Store(nil)
-		}
-		c.retained = nil
-		c.bytes = 0
-	}
-}
 
 // pagedMark takes the place of the row count of a table that is in the bulk. A [pagedPlace] follows.
 const pagedMark = -1

@@ -1,4 +1,5 @@
-// Package envelope encrypts sync files, backups and the keys of sealed texts, in the age format.
+// Package envelope encrypts sync files, backups and the keys of sealed texts, in the age format. For the caches of a
+// phone, it has [StreamKey].
 package envelope
 
 import (

@@ -20,9 +20,9 @@ import (
 	"sync/atomic"
 
 	"github.com/hashicorp/golang-lru/v2/simplelru"
-	"golang.org/x/crypto/chacha20"
 
 	"coop/crdt/column"
+	"coop/internal/envelope"
 )
 
 const (
@@ -78,11 +78,11 @@ func NewDir(disk Disk) *Dir {
 // A ticketHead is the start of a ticket. The checksum of each page follows, and then that of the ticket.
 type ticketHead struct {
 	name [16]byte
-	key  [chacha20.KeySize]byte
+	key  envelope.StreamKey
 	len  int
 }
 
-const ticketHeadBytes = 16 + chacha20.KeySize + 8
+const ticketHeadBytes = 16 + len(envelope.StreamKey{}) + 8
 
 // A File is an open file. It implements [column.Pages]. It is removed when its last user releases it, and stays if
 // the program ends or the [Dir] is closed first.
@@ -190,15 +190,6 @@ func (f *File) read(b []byte, offset int) bool {
 	return true
 }
 
-// applyKeyStream encrypts or decrypts the pages at offset in place.
-func (f *File) applyKeyStream(b []byte, offset int) {
-	const blockBytes = 64
-	var nonce [chacha20.NonceSize]byte                                 // the key is used for one file only
-	stream, _ := chacha20.NewUnauthenticatedCipher(f.key[:], nonce[:]) // the sizes are valid
-	stream.SetCounter(uint32(offset / blockBytes))
-	stream.XORKeyStream(b, b)
-}
-
 // Len implements [column.Pages].
 func (f *File) Len() int { return f.len }
 
@@ -216,7 +207,7 @@ func (f *File) Page(no int) []byte {
 			f.damaged.Store(true)
 			panic(ErrDamaged)
 		}
-		f.applyKeyStream(p[:length], offset)
+		f.key.Apply(p[:length], offset)
 		f.dir.pages.Add(key, p)
 	}
 	return p[:length]
@@ -329,7 +320,7 @@ func (w *Writer) Write(b []byte) (int, error) {
 func (w *Writer) flush() {
 	f := w.file
 	w.useHandle(func(h Handle) error {
-		f.applyKeyStream(w.batch, f.len)
+		f.key.Apply(w.batch, f.len)
 		for page := range slices.Chunk(w.batch, column.PageBytes) {
 			f.sums = appendChecksum(f.sums, page)
 		}
