@@ -9,7 +9,7 @@ const (
 	openingHour = 9  // when a story's days begin
 	closingHour = 13 // by when its last day has ended
 
-	commandTime = 97 * time.Second // the time between two commands
+	commandTime = 97 * time.Second // the usual time between two commands
 	monthLayout = "2006-01"
 )
 

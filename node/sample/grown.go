@@ -19,12 +19,15 @@ import (
 type Size struct {
 	Months  int // its age
 	Members int // at least four
-	Content int // the factor for its articles, clients, bills, listings and messages
+	Content int // the factor for its articles, clients, bills, sales, deals, discussions and messages
 }
 
 // lateMonths is the length of a spell in which the treasurer does not keep the books. Each year has one, and a grown
 // co-op's history ends in one.
 const lateMonths = 2
+
+// grownCommandTime is the time between two commands. It lets hundreds of members vote within a meeting.
+const grownCommandTime = 5 * time.Second
 
 // A grownCoop plays what all grown co-ops have in common.
 type grownCoop struct {
@@ -33,14 +36,17 @@ type grownCoop struct {
 	bank    *bankAccount
 	members []string
 	founded time.Time
+	meeting string // the ID of the latest quarterly meeting
+	motion  string // the ID of its only motion
 }
 
 // foundGrown founds a co-op with a bank account, and admits all its members.
 func (c *Coop) foundGrown(size Size, template string, roles ...string) *grownCoop {
 	g := &grownCoop{Coop: c, Size: size, founded: c.monthsAgo(size.Months), members: []string{alex, bo, carmen, dilek}}
+	c.pace = grownCommandTime
 	c.found(g.founded, start.FoundAs{
 		Name: "Linden", Template: template,
-		Bylaws: append(bookkeepingFrom(g.founded), "credit-limit/euro=5000"),
+		Bylaws: append(bookkeepingFrom(g.founded), "credit-limit/euro=5000", "proxy-max=1"),
 	})
 	if c.err != nil {
 		return g
@@ -72,7 +78,7 @@ func (g *grownCoop) isBehind() bool { return (g.Months-g.monthsOld())%12 < lateM
 
 func (g *grownCoop) anyMember() string { return g.members[g.random.IntN(len(g.members))] }
 
-// playWeek plays a week's bills, listings and messages. The co-op pays the wholesaler by direct debit, and its
+// playWeek plays a week's bills, deals and messages. The co-op pays the wholesaler by direct debit, and its
 // treasurer books that as spending without naming the bills, so they all stay open.
 func (g *grownCoop) playWeek() {
 	const wholesaler = "Wholesaler"
@@ -84,7 +90,7 @@ func (g *grownCoop) playWeek() {
 			Party: wholesaler, New: !known, Total: euros(cents), Category: new("goods"), Additional: true,
 		})
 		billed += cents
-		g.post(g.anyMember(), "", "offer", "gift", "Kitchen", numbered("Jam jars", g.random.IntN(1000)))
+		g.tradeJam()
 		with := g.members[1+g.random.IntN(len(g.members)-1)]
 		g.do(with, messages.SendMessage{To: alex, Text: "Has my transfer arrived?"})
 		g.do(alex, messages.SendMessage{To: with, Text: "Yes, thank you."})
@@ -95,10 +101,15 @@ func (g *grownCoop) playWeek() {
 	}
 }
 
-// playMonth holds a vote and pays the rent. Each year's accounts are adopted some months after it has ended.
+// playMonth holds a vote and discussions, and pays the rent and a claim. Each year's accounts are adopted some months
+// after it has ended.
 func (g *grownCoop) playMonth() {
 	const adoptionMonth = 4
 	g.decide(carmen, decide.OpenProposal{Title: "Plans for " + g.now.Format("January 2006")})
+	for range g.Content {
+		g.discuss()
+	}
+	g.claimExpense(dilek, "8.40", "office", "Stamps", alex, carmen)
 	g.bank.payRent("Community Hall", 60_00)
 	if age := g.monthsOld(); age > 12 && age%12 == adoptionMonth {
 		year := fmt.Sprint(g.founded.Year() + age/12 - 1)

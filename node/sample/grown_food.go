@@ -5,6 +5,8 @@ import (
 
 	"coop/node/service/decide"
 	"coop/node/service/orders"
+	"coop/node/service/sales"
+	"coop/node/view"
 )
 
 // The usual size of a price list and of a basket.
@@ -13,9 +15,16 @@ const (
 	usualLines    = 12
 )
 
-const grownFarm = "Mill Farm"
+// The food co-op's suppliers.
+const (
+	grownFarm = "Mill Farm"
+	grownOven = "Oven" // its own goods
+)
 
-// GrownFood returns the story of a food co-op of any size. It ends with an order that is open.
+// oilCents is the price of the only article on the shelf.
+const oilCents = 4_00
+
+// GrownFood returns the story of a food co-op of any size. It ends with an order at each stage.
 func GrownFood(size Size) Story {
 	return func(c *Coop) {
 		g := c.foundGrown(size, "food", alex+",buyer", carmen+",buyer", bo+",auditor")
@@ -25,6 +34,7 @@ func GrownFood(size Size) Story {
 		f := &foodCoop{Coop: c, bank: g.bank, households: g.members, farm: grownFarm}
 		c.decide(alex, decide.OpenProposal{Title: "Monthly dues", Effects: []string{"levy:Monthly dues,dues,5 euro"}})
 		g.importPriceList()
+		g.openStorefront()
 		for left := range c.days() {
 			if c.now.Day() == 1 {
 				g.keepFoodBooks(f)
@@ -32,6 +42,10 @@ func GrownFood(size Size) Story {
 			if left%7 == 0 {
 				g.playFoodWeek(f)
 			}
+			if left == 0 {
+				g.leaveOpenOrders()
+			}
+			g.endDay(left)
 		}
 	}
 }
@@ -42,7 +56,8 @@ func (g *grownCoop) importPriceList() {
 		list = fmt.Appendf(list, "a%d,Organic article %[1]d,Aisle %d,0.%02d\n", i, i%12, 10+i%90)
 	}
 	g.do(alex, orders.ImportCatalogue{SupplierFile: orders.SupplierFile{Supplier: grownFarm, File: list}})
-	g.do(alex, orders.StockShelf{Items: []orders.ShelfItem{{Code: "oil", Name: "Olive oil", Price: "4", Add: "9000"}}})
+	oil := orders.ShelfItem{Code: "oil", Name: "Olive oil", Price: euros(oilCents), Add: "9000"}
+	g.do(alex, orders.StockShelf{Items: []orders.ShelfItem{oil}})
 }
 
 func (g *grownCoop) keepFoodBooks(f *foodCoop) {
@@ -65,20 +80,61 @@ func (g *grownCoop) playFoodWeek(f *foodCoop) {
 	}
 	f.rota = g.openRota("Sort the delivery", "The depot", 6, 1, []string{alex, bo, dilek})
 	f.rota.signUp()
+	f.order = g.openOrder("Order of "+g.inDays(0), 7)
+	g.do(g.anyMember(), orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "oil", Quantity: "1"}}})
+	for range g.Content {
+		sale := g.sellOil()
+		g.do(alex, sales.PaySale{Sale: sale})
+		g.bank.cents += oilCents
+		g.do(alex, sales.CloseSale{Sale: sale})
+	}
+	g.playWeek()
+}
+
+// openOrder opens an order whose pickup is some days ahead, and has half of the members fill a basket.
+func (g *grownCoop) openOrder(title string, days int) (id string) {
 	g.do(alex, orders.OpenOrder{
-		SupplierFile: orders.SupplierFile{Supplier: grownFarm}, Title: "Order of " + g.inDays(0), Markup: "8",
+		SupplierFile: orders.SupplierFile{Supplier: grownFarm}, Title: title, Markup: "8", Pickup: g.at(days, "17:00"),
 	})
 	for o := range g.state.State().Orders.Latest() { // a long order has several records, and the first one's ID
-		f.order = o.ID.String()
+		id = o.ID.String()
 		break
 	}
 	for _, name := range g.members {
 		if name == alex || g.random.IntN(2) == 0 {
-			g.do(name, orders.FillBasket{Order: f.order, Add: true, Lines: g.chooseLines()})
+			g.do(name, orders.FillBasket{Order: id, Add: true, Lines: g.chooseLines()})
 		}
 	}
-	g.do(g.anyMember(), orders.TakeFromShelf{Items: []orders.TakenItem{{Code: "oil", Quantity: "1"}}})
-	g.playWeek()
+	return id
+}
+
+func (g *grownCoop) openStorefront() {
+	g.do(alex, sales.AddOwnGoods{Name: grownOven})
+	list := []byte("code,name,price\nloaf,Loaf,3\n")
+	g.do(alex, orders.ImportCatalogue{SupplierFile: orders.SupplierFile{Supplier: grownOven, File: list}})
+	g.decide(alex, decide.OpenProposal{
+		Title: "A storefront", Effects: []string{"storefront:address=shop.example.org,shelf=yes,supplier=" + grownOven},
+	})
+}
+
+// sellOil opens a sale from the shelf to a customer, and returns its ID.
+func (g *grownCoop) sellOil() string {
+	return g.do(alex, sales.OpenSale{Items: []view.SaleItem{{Product: "Olive oil", Quantity: 1}}})
+}
+
+// leaveOpenOrders leaves a closed order, a delivered one, and a day of sales of the co-op's own bread.
+func (g *grownCoop) leaveOpenOrders() {
+	g.do(alex, orders.CloseOrder{Order: g.openOrder("Dry goods", 2)})
+	delivered := g.openOrder("Fruit", 0)
+	g.do(alex, orders.CloseOrder{Order: delivered})
+	g.do(alex, orders.DeliverOrder{Order: delivered})
+	g.sellOil()
+	g.do(alex, orders.OpenOrder{
+		SupplierFile: orders.SupplierFile{Supplier: grownOven}, Closes: g.at(2, "08:00"), Pickup: g.at(2, "16:00"),
+	})
+	for range g.Content {
+		g.do(alex, sales.OpenSale{Items: []view.SaleItem{{Product: "Loaf", Quantity: 2}}})
+	}
 }
 
 func (g *grownCoop) chooseLines() (lines []orders.BasketLine) {

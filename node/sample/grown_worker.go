@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"coop/node/service/billing"
+	"coop/node/service/books"
+	"coop/node/service/decide"
 	"coop/node/service/payroll"
 	"coop/node/service/tax"
 	"coop/node/service/work"
@@ -42,6 +44,10 @@ func GrownWorker(size Size) Story {
 			if c.now.Weekday() != time.Saturday && c.now.Weekday() != time.Sunday {
 				w.work()
 			}
+			if left == 0 {
+				w.leaveOpenWork()
+			}
+			w.endDay(left)
 		}
 	}
 }
@@ -60,6 +66,13 @@ func (w *grownWorkshop) setUp() {
 		Client: w.clients[0], Title: "Fleet check", From: w.at(1, "06:00"), Until: "07:00", Every: new(1),
 		Workers: &[]string{bo},
 	})
+}
+
+// leaveOpenWork leaves booked jobs, of which some are done, and shares a surplus.
+func (w *grownWorkshop) leaveOpenWork() {
+	(&workerCoop{Coop: w.Coop}).bookJobs()
+	w.do(bo, books.SignPeriod{Period: "2"})
+	w.decide(alex, decide.OpenProposal{Title: "Share a surplus", Effects: []string{"dividend:300 euro,1,2,hours"}})
 }
 
 // work records a day's hours. Everyone works on three days out of five.

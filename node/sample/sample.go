@@ -49,12 +49,14 @@ type Coop struct {
 
 	today time.Time // the start of the story's last day
 	now   time.Time
+	pace  time.Duration // the time between two commands
 }
 
 // Play plays a story in a language, so that it ends before now. It writes the founder's keys and the story's photos
 // into dataDir, which must be empty.
 func Play(story Story, dataDir *keys.DataDir, language string, now time.Time) (*Coop, error) {
 	c := &Coop{dataDir: dataDir, language: language, today: lastDay(now.Local()), random: rand.New(rand.NewPCG(1, 2))}
+	c.pace = commandTime
 	c.state = coop.New(c.load)
 	c.state.UseZones(zone.Find)
 	story(c)

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/crdt/rules/attachment"
 	"coop/node/command"
 	"coop/node/seal"
 	"coop/node/service"
@@ -44,7 +45,11 @@ func (c *Coop) view(name string) (*view.View, *person) {
 			Subjects: service.Subjects, Coop: c.state, State: c.state.State(), Device: p.device.Public(),
 			Now: c.now, Load: c.load,
 			Keyring: p.keyring, Cache: &view.Cache{},
-			Local: view.Local{Joined: true, Known: true, Synced: c.now, HasPhoto: func(record.ID) bool { return true }},
+			Local: view.Local{
+				Joined: true, Known: true, Synced: c.now,
+				HasPhoto:      func(record.ID) bool { return true },
+				HasAttachment: func(attachment.File) bool { return true },
+			},
 		}
 		v.Me, _ = v.State.People.Author(v.Device)
 		return v, p
@@ -57,7 +62,7 @@ func (c *Coop) do(name string, cmd command.Command) string {
 	if c.err != nil {
 		return ""
 	}
-	c.now = c.now.Add(commandTime)
+	c.now = c.now.Add(c.pace)
 	v, p := c.view(name)
 	held := func(record.ID) int64 { return c.now.UnixMilli() }
 	records, err := (&command.Author{View: v, Effects: service.AllEffects, Key: p.device, Held: held}).Permitted(cmd)
@@ -121,8 +126,11 @@ func (c *Coop) confirm() {
 
 // closeDue writes the automatic records about the deadlines and periods that have passed. They are those of the teller,
 // and of a second member as the witness that a sole teller needs.
-func (c *Coop) closeDue() {
-	for _, p := range c.people[:min(2, len(c.people))] {
+func (c *Coop) closeDue() { c.writeDue(2) }
+
+// writeDue writes the automatic records of the first n people.
+func (c *Coop) writeDue(n int) {
+	for _, p := range c.people[:min(n, len(c.people))] {
 		due, _ := c.state.DueWithKey(p.device, c.now)
 		for _, r := range due {
 			c.sign(p, r.Kind, r.Body)
