@@ -40,9 +40,10 @@ func FindByID[V any](t table.Table[record.ID, V], what, typed string) (V, error)
 // FindRow returns the only row whose ID starts with typed. If there is none, it returns the error none.
 func FindRow[V any](t table.Table[record.ID, V], typed string, none *reason.Reason) (row V, err error) {
 	typed = parse.Prefix(typed)
-	switch id, n := FindPrefix(t, typed); {
-	case len(typed) < parse.MinPrefix:
+	if len(typed) < parse.MinPrefix { // before the search, because every row starts with ""
 		return row, reason.New("id/short", typed, parse.MinPrefix)
+	}
+	switch id, n := FindPrefix(t, typed); {
 	case n == 0:
 		return row, none
 	case n > 1:
@@ -58,10 +59,13 @@ func FindEither[A, B any](
 	a table.Table[record.ID, A], b table.Table[record.ID, B], what, typed string,
 ) (record.ID, error) {
 	typed = parse.Prefix(typed)
+	if len(typed) < parse.MinPrefix {
+		return record.ID{}, reason.New(what+"/none", typed)
+	}
 	first, n := FindPrefix(a, typed)
 	second, m := FindPrefix(b, typed)
 	switch {
-	case len(typed) < parse.MinPrefix || n+m == 0:
+	case n+m == 0:
 		return record.ID{}, reason.New(what+"/none", typed)
 	case n+m > 1:
 		return record.ID{}, reason.New(what+"/several", typed, n+m)

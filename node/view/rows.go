@@ -2,6 +2,7 @@ package view
 
 import (
 	"iter"
+	"slices"
 
 	"coop/crdt/rules/order"
 )
@@ -47,16 +48,14 @@ const maxRecentOrders = 200
 
 // RecentOrders iterates over the orders in progress and the latest of the others.
 func RecentOrders(v *View) iter.Seq[order.Order] {
-	return func(yield func(order.Order) bool) {
-		for o := range v.State.Orders.Active() {
-			if !yield(o) {
-				return
+	orders := &v.State.Orders
+	return slices.Values(Derive(v, "recent orders", orders.Orders.Identity(), func() []order.Order {
+		recent := slices.Collect(orders.Active())
+		for o := range FirstOf(orders.Latest(), maxRecentOrders) {
+			if o.Status.Final() {
+				recent = append(recent, o)
 			}
 		}
-		for o := range FirstOf(v.State.Orders.Latest(), maxRecentOrders) {
-			if o.Status.Final() && !yield(o) {
-				return
-			}
-		}
-	}
+		return recent
+	}))
 }

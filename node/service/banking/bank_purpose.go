@@ -132,7 +132,7 @@ func readOther(a *command.Author, k bank.Key, unit, typed string, returned bool)
 	case a.State.Ledger.KindOf(id) == ledger.OwnerCapital:
 		return bank.Version{}, reason.New("bank/whose-shares")
 	}
-	return reconcile.NewMatcher(a.State, unit, reconcile.Memory{}).Choose(typed, k.Amount)
+	return reconcile.Choose(a.State, unit, typed, k.Amount)
 }
 
 // findReturned returns the top-up that the line k takes back. The rules know only posted ones, so it fails if one that

@@ -71,9 +71,13 @@ type supplier struct {
 
 // NewMatcher returns a matcher for lines in a unit.
 func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
-	m := &Matcher{directory: &directory{state: s, unit: unit}, suspense: bank.SuspenseID(s.People.Coop),
-		people: map[string]record.ID{}, cut: map[string]record.ID{}, senders: map[string]Sender{},
-		unindexed: memory.Senders, position: map[record.ID]int{}, owedOnly: map[int64]record.ID{}}
+	m := newPayoutMatcher(s, unit)
+	m.people = map[string]record.ID{}
+	m.cut = map[string]record.ID{}
+	m.senders = map[string]Sender{}
+	m.unindexed = memory.Senders
+	m.position = map[record.ID]int{}
+	m.owedOnly = map[int64]record.ID{}
 	m.dues = sync.OnceValue(m.indexDues)
 	m.unpaid = sync.OnceValue(func() []debts.Unpaid { return debts.AllUnpaid(s) })
 	m.wages = sync.OnceValue(func() []debts.Unpaid { return debts.UnpaidWages(s) })
@@ -91,18 +95,29 @@ func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 	for _, sender := range memory.Senders {
 		m.senders[sender.Key] = sender
 	}
-	for _, p := range s.Bank.Payouts.All() {
-		if p.Unit == unit {
-			m.payouts = append(m.payouts, p)
-		}
-	}
-	slices.SortStableFunc(m.payouts, func(a, b bank.Payout) int { return cmp.Compare(a.Time, b.Time) })
 	for id, o := range s.Ledger.NamedOwners() {
 		if m.isSupplier(o) {
 			m.addSupplier(id)
 		}
 	}
 	return m
+}
+
+// newPayoutMatcher returns a matcher that knows only the open payouts, which is enough for [Matcher.Choose].
+func newPayoutMatcher(s *coop.State, unit string) *Matcher {
+	m := &Matcher{directory: &directory{state: s, unit: unit}, suspense: bank.SuspenseID(s.People.Coop)}
+	for _, p := range s.Bank.Payouts.All() {
+		if p.Unit == unit {
+			m.payouts = append(m.payouts, p)
+		}
+	}
+	slices.SortStableFunc(m.payouts, func(a, b bank.Payout) int { return cmp.Compare(a.Time, b.Time) })
+	return m
+}
+
+// Choose is [Matcher.Choose] for a single line. It does not index the members and suppliers, as [NewMatcher] does.
+func Choose(s *coop.State, unit, typed string, amount int64) (bank.Version, error) {
+	return newPayoutMatcher(s, unit).Choose(typed, amount)
 }
 
 func (m *Matcher) addSupplier(id record.ID) {
