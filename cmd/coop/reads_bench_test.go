@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -26,11 +27,11 @@ import (
 	"coop/ui/words"
 )
 
-// furtherReads has the command lines that [readingCommands] cannot derive. FILE stands for a new file.
-// "coop verify" and "coop export all" replay the history, and have their own benchmark.
+// furtherReads has the command lines that [readingCommands] cannot derive. FILE stands for a new file, and YEAR
+// for last year. "coop verify" and "coop export all" replay the history, and have their own benchmark.
 var furtherReads = []string{
 	"status", "ledger", "ledger statement", "ledger statement treasury", "ledger show treasury", "report",
-	"report traded", "report --year 2026", "report tax --year 2026", "report unusual --year 2026",
+	"report traded", "report --year YEAR", "report tax --year YEAR", "report unusual --year YEAR",
 	"export listings FILE", "export ledger FILE", "export journal FILE", "export valueflows FILE",
 	"export accounts FILE",
 }
@@ -140,6 +141,9 @@ func serveReads(b testing.TB, h *nodetest.House) *readNode {
 // run reports whether a command line succeeds.
 func (n *readNode) run(line string, more ...string) bool {
 	args := append(strings.Fields(line), more...)
+	if at := slices.Index(args, "YEAR"); at >= 0 {
+		args[at] = strconv.Itoa(n.Now().Year() - 1)
+	}
 	if at := slices.Index(args, "FILE"); at >= 0 {
 		args[at] = filepath.Join(n.home, "export")
 		defer os.Remove(args[at])

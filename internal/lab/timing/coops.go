@@ -21,8 +21,8 @@ var (
 	usualMonths = flag.Int("months", 60, "the age of a co-op of the usual size in BenchmarkTargetReads")
 )
 
-// lastDay is when all histories end. It is fixed, because what is due depends on the calendar.
-var lastDay = time.Date(2027, time.February, 24, 14, 0, 0, 0, time.Local)
+// usualLastDay is when histories end. It is fixed, because what is due depends on the calendar.
+var usualLastDay = time.Date(2027, time.February, 24, 14, 0, 0, 0, time.Local)
 
 // A kind is a kind of co-op, with its usual number of members.
 type kind struct {
@@ -43,19 +43,28 @@ var scales = []scale{{"usual", 1, 1, 1}, {"years", 10, 1, 1}, {"members", 1, 10,
 
 func (s scale) isUsual() bool { return s == scales[0] }
 
-// open returns the founder's node, which has just started from its caches.
-func open(b *testing.B, k kind, s scale) *nodetest.House {
+// lastDay returns when a history ends. A longer one ends later, because the rules allow no books before 2020.
+func (s scale) lastDay() time.Time { return usualLastDay.AddDate(*usualMonths*(s.years-1)/12, 0, 0) }
+
+// generate returns the data folder of a co-op, which it writes unless it was kept.
+func generate(b *testing.B, k kind, s scale) string {
 	size := sample.Size{Months: *usualMonths * s.years, Members: k.members * s.members, Content: s.content}
 	name := fmt.Sprintf("%s-%d-%d-%d", k.name, size.Months, size.Members, size.Content)
 	dir := filepath.Join(cmp.Or(*keptDir, b.TempDir()), name)
 	if _, err := os.Stat(dir); err != nil {
-		written := Play(b, k.story(size))
+		written := playUntil(b, k.story(size), s.lastDay())
 		written.Close()
 		if err := os.Rename(written.At(""), dir); err != nil {
 			b.Fatal(err)
 		}
 	}
-	house := nodetest.Found(b, streetOnLastDay(), "Alex")
+	return dir
+}
+
+// open returns the founder's node, which has just started from its caches.
+func open(b *testing.B, k kind, s scale) *nodetest.House {
+	dir := generate(b, k, s)
+	house := nodetest.Found(b, streetAt(s.lastDay()), "Alex")
 	house.At(dir)
 	house.Reopen()
 	b.Log("records:", nodetest.Ask(house, func(v *view.View) int { return v.Coop.History().Len() }))
@@ -65,7 +74,12 @@ func open(b *testing.B, k kind, s scale) *nodetest.House {
 // Play returns the founder's node at the end of a story.
 func Play(t testing.TB, story sample.Story) *nodetest.House {
 	t.Helper()
-	return nodetest.Fill(t, streetOnLastDay(), "Alex", func(dataDir *keys.DataDir, s *store.Store) error {
+	return playUntil(t, story, usualLastDay)
+}
+
+func playUntil(t testing.TB, story sample.Story, lastDay time.Time) *nodetest.House {
+	t.Helper()
+	return nodetest.Fill(t, streetAt(lastDay), "Alex", func(dataDir *keys.DataDir, s *store.Store) error {
 		played, err := sample.Play(story, dataDir, "en", lastDay)
 		if err != nil {
 			return err
@@ -74,8 +88,8 @@ func Play(t testing.TB, story sample.Story) *nodetest.House {
 	})
 }
 
-func streetOnLastDay() *nodetest.Street {
+func streetAt(now time.Time) *nodetest.Street {
 	street := nodetest.NewStreet()
-	street.ClockOffset = time.Until(lastDay)
+	street.ClockOffset = time.Until(now)
 	return street
 }

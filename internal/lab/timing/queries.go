@@ -7,19 +7,28 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"slices"
-	"strings"
+	"time"
 
+	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/ui/api"
 	"coop/ui/api/allapi"
 	"coop/ui/words"
 )
 
-// usualValues has what users give for the parameters that are no IDs. Each value that a query accepts is a read.
-var usualValues = map[string][]string{
-	"who": {"treasury", "Bo"}, "with": {"Bo"}, "search": {"jam"}, "year": {"2026"}, "month": {"2026-11"},
-	"supplier": {"Mill Farm"}, "figure": {"Rent"}, "amount": {"1"}, "list": {"packing"},
-	"format": {"beancount", "valueflows", "csv", "xlsx", "zip"},
+// usualValues returns what users give on a day for the parameters that are no IDs. Each value that a query accepts is
+// a read.
+func usualValues(now time.Time) map[string][]string {
+	return map[string][]string{
+		"who": {"treasury", "Bo"}, "with": {"Bo"}, "search": {"jam"}, "supplier": {"Mill Farm"}, "figure": {"Rent"},
+		"amount": {"1"}, "list": {"members"}, "board": {"Board"}, "name": {"orders"}, "number": {"1"},
+		"format": {"beancount", "valueflows", "csv", "xlsx", "zip"},
+		"year":   {now.AddDate(-1, 0, 0).Format("2006")},
+		"month":  {now.AddDate(0, -3, 0).Format("2006-01")},
+		"from":   {now.AddDate(0, -3, 0).Format(time.DateOnly)},
+		"until":  {now.Format(time.DateOnly)},
+		"date":   {now.Format(time.DateOnly)},
+	}
 }
 
 // A Query is a request that succeeds in a co-op.
@@ -29,27 +38,31 @@ type Query struct {
 	Parameters url.Values
 }
 
+// maxIDs is how many IDs a [finder] keeps from one place. Some queries accept only an item of a certain kind.
+const maxIDs = 12
+
 // A finder works out requests for all routes that only read.
 type finder struct {
-	api   http.Handler
-	ids   map[string]string // for each place in a response that has IDs, the first one
-	found []Query
+	api    http.Handler
+	values map[string][]string // see [usualValues]
+	ids    map[string][]string // for each place in a response that has IDs, the first ones
+	found  []Query
 }
 
 // FindQueries returns requests for the API's queries and downloads, and the paths of those for which it has none. It
 // takes IDs from the responses of other queries.
 func FindQueries(h *nodetest.House) (found []Query, missed []string) {
-	f := &finder{api: allapi.New(h.Node, words.English, api.Process{}), ids: map[string]string{}}
-	var unanswered []api.Endpoint
-	for _, e := range allapi.Reference() {
-		if !e.Acts && !e.Streams && !f.tryUsualValues(e) {
-			unanswered = append(unanswered, e)
-		}
+	f := &finder{
+		api: allapi.New(h.Node, words.English, api.Process{}), values: usualValues(h.Now()), ids: map[string][]string{},
+	}
+	unanswered := slices.DeleteFunc(slices.Clone(allapi.Reference()), func(e api.Endpoint) bool {
+		return e.Acts || e.Streams || f.tryUsualValues(e)
+	})
+	for _, depth := range []int{1, maxIDs} { // the second round also has the IDs from the responses of the first
+		unanswered = slices.DeleteFunc(unanswered, func(e api.Endpoint) bool { return f.tryIDs(e, depth) })
 	}
 	for _, e := range unanswered {
-		if !f.tryIDs(e) {
-			missed = append(missed, e.Path)
-		}
+		missed = append(missed, e.Path)
 	}
 	return f.found, missed
 }
@@ -57,30 +70,51 @@ func FindQueries(h *nodetest.House) (found []Query, missed []string) {
 func (f *finder) tryUsualValues(e api.Endpoint) bool {
 	answered := f.try(e, Query{Name: e.Path})
 	for _, field := range e.Fields {
-		for _, value := range usualValues[field] {
-			parameters := url.Values{field: {value}}
-			answered = f.try(e, Query{Name: e.Path + "?" + parameters.Encode(), Parameters: parameters}) || answered
+		if field == "from" || field == "until" { // they come as a pair
+			continue
+		}
+		for _, value := range f.values[field] {
+			name := e.Path + "?" + field
+			if len(f.values[field]) > 1 {
+				name += "=" + value
+			}
+			answered = f.try(e, Query{Name: name, Parameters: url.Values{field: {value}}}) || answered
 		}
 	}
-	return answered
+	return answered || f.try(e, Query{Name: e.Path, Parameters: f.soleValues(e.Fields)})
 }
 
-// tryIDs gives IDs for the first parameter of a route, beginning with those from routes of a similar name.
-func (f *finder) tryIDs(e api.Endpoint) bool {
+// soleValues returns those of the parameters that have one usual value. A search would only narrow the result.
+func (f *finder) soleValues(fields []string) url.Values {
+	parameters := url.Values{}
+	for _, field := range fields {
+		if len(f.values[field]) == 1 && field != "search" {
+			parameters.Set(field, f.values[field][0])
+		}
+	}
+	return parameters
+}
+
+// tryIDs gives IDs for the first parameter of a route, beginning with those from routes of a similar name. It tries up
+// to depth IDs from each place.
+func (f *finder) tryIDs(e api.Endpoint, depth int) bool {
 	if len(e.Fields) == 0 {
 		return false
 	}
 	places := slices.Sorted(maps.Keys(f.ids))
 	slices.SortStableFunc(places, func(a, b string) int { return commonPrefix(b, e.Path) - commonPrefix(a, e.Path) })
+	tried := map[string]bool{}
 	for _, place := range places {
-		parameters := url.Values{e.Fields[0]: {f.ids[place]}}
-		for _, field := range e.Fields[1:] {
-			if len(usualValues[field]) == 1 && field != "search" {
-				parameters.Set(field, usualValues[field][0])
+		for _, id := range f.ids[place][:min(depth, len(f.ids[place]))] {
+			if tried[id] {
+				continue
 			}
-		}
-		if f.try(e, Query{Name: e.Path, Parameters: parameters}) {
-			return true
+			tried[id] = true
+			parameters := f.soleValues(e.Fields)
+			parameters.Set(e.Fields[0], id)
+			if f.try(e, Query{Name: e.Path, Parameters: parameters}) {
+				return true
+			}
 		}
 	}
 	return false
@@ -119,12 +153,12 @@ func (f *finder) collectIDs(place string, value any) {
 			f.collectIDs(place+" "+key, inner)
 		}
 	case []any:
-		if len(value) > 0 {
-			f.collectIDs(place, value[0])
+		for _, inner := range value[:min(len(value), maxIDs)] {
+			f.collectIDs(place, inner)
 		}
 	case string:
-		if strings.HasSuffix(place, " id") {
-			f.ids[place] = value
+		if _, err := record.ParseID(value); err == nil && len(f.ids[place]) < maxIDs {
+			f.ids[place] = append(f.ids[place], value)
 		}
 	}
 }

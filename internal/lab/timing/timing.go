@@ -32,9 +32,11 @@ const (
 	minBaseline = 2 * time.Millisecond
 )
 
-// wholeHistory matches the reports and downloads that read the whole history. They are exempt from maxTime.
+// wholeHistory matches the reports and downloads that read the whole history. They are exempt from maxTime. A
+// meeting's minutes are among them, because they give the hash of an audit file.
 var wholeHistory = regexp.MustCompile(
-	`^(query (ledger-file|accounts-file|bundle|evidence)\b|page /audit-file\?save|page /books/bank\?all)`)
+	`^(query (ledger-file|accounts-file|bundle|evidence|meeting-evidence|meeting-minutes)\b|` +
+		`page (/audit-file\?save|/books/bank\?all|/meetings/{id}/(minutes|proof)))`)
 
 // everyday matches the pages that an ordinary member opens every week.
 var everyday = regexp.MustCompile(`^page /(|news|offers|orders|orders/{id}|shop|shifts|decisions|money|` +
@@ -45,6 +47,8 @@ type Clock struct {
 	b       *testing.B
 	skipped *regexp.Regexp // or nil
 	times   map[string]measured
+	isUsual bool                // whether the co-op has the usual size
+	usual   map[string]measured // the times at that size, if they are known
 }
 
 // measured has processor times of the whole process.
@@ -71,7 +75,11 @@ func (c *Clock) time(name string, read func() bool) bool {
 		if !read() {
 			return false
 		}
-		runs = append(runs, usage.CPU()-before)
+		took := usage.CPU() - before
+		runs = append(runs, took)
+		if !c.isUsual && c.check(name, took) == nil { // only a baseline has to be exact
+			break
+		}
 	}
 	known := c.times[name]
 	c.times[name] = measured{max(known.first, runs[0]), max(known.least, slices.Min(runs))}
@@ -86,7 +94,7 @@ func Run(b *testing.B, timeAll func(*testing.B, *nodetest.House, *Clock)) {
 		for _, scale := range scales {
 			b.Run(kind.name+"-"+scale.name, func(b *testing.B) {
 				house := open(b, kind, scale)
-				c := &Clock{b: b, times: map[string]measured{}}
+				c := &Clock{b: b, times: map[string]measured{}, isUsual: scale.isUsual(), usual: usual}
 				if *skipped != "" {
 					c.skipped = regexp.MustCompile(*skipped)
 				}
@@ -97,13 +105,13 @@ func Run(b *testing.B, timeAll func(*testing.B, *nodetest.House, *Clock)) {
 				if scale.isUsual() {
 					usual = c.times
 				}
-				c.report(scale.isUsual(), usual)
+				c.report()
 			})
 		}
 	}
 }
 
-func (c *Clock) report(isUsual bool, usual map[string]measured) {
+func (c *Clock) report() {
 	slowestFirst := slices.SortedFunc(maps.Keys(c.times), func(a, b string) int {
 		return cmp.Compare(c.times[b].least, c.times[a].least)
 	})
@@ -113,7 +121,7 @@ func (c *Clock) report(isUsual bool, usual map[string]measured) {
 		if testing.Verbose() {
 			fmt.Printf("%8.1f ms, at first %8.1f ms  %s\n", milliseconds(took.least), milliseconds(took.first), name)
 		}
-		if err := check(name, took.least, usual[name].least, isUsual); err != nil {
+		if err := c.check(name, took.least); err != nil {
 			misses = append(misses, err.Error())
 		}
 	}
@@ -124,14 +132,15 @@ func (c *Clock) report(isUsual bool, usual map[string]measured) {
 	target.AtMost(c.b, float64(len(misses)), "misses", 0)
 }
 
-// check compares the time of a read with its targets. usual is its time at the usual size, or zero if that is unknown.
-func check(name string, took, usual time.Duration, isUsual bool) error {
+// check compares the time of a read with its targets.
+func (c *Clock) check(name string, took time.Duration) error {
 	mustBeQuick := !strings.HasPrefix(name, "coop ") && !wholeHistory.MatchString(name)
-	if (isUsual && mustBeQuick) || everyday.MatchString(name) {
+	if (c.isUsual && mustBeQuick) || everyday.MatchString(name) {
 		if err := target.Check("the time in ms of "+name, milliseconds(took), 0, milliseconds(maxTime)); err != nil {
 			return err
 		}
 	}
+	usual := c.usual[name].least
 	if usual == 0 {
 		return nil
 	}
