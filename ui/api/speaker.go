@@ -73,7 +73,10 @@ func nameOf(v *view.View, labels *view.Labels, language *words.Language, id reco
 	if l, ok := s.Listings.Get(id); ok {
 		return language.Say(`"{0}"`, l.Title)
 	}
-	if item, ok := v.Identify(id); ok && !s.Ledger.Owners.Has(id) {
+	if s.Ledger.Owners.Has(id) {
+		return labels.Name(id)
+	}
+	if item, ok := v.Identify(id); ok {
 		return language.Say(`"{0}"`, item.Title)
 	}
 	return labels.Name(id)

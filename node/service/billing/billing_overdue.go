@@ -23,8 +23,16 @@ type OverdueInvoice struct {
 	Assumed bool // see [debts.Settlement]
 }
 
-// OverdueInvoices returns the overdue invoices, the earliest due first.
-func OverdueInvoices(v *view.View) []OverdueInvoice { return InvoicesDueBefore(v, v.Today()) }
+// OverdueInvoices returns the overdue invoices, the earliest due first. Every page of a treasurer asks for them, and
+// finding them may read a client's whole account, so they are kept until the state or the day changes.
+func OverdueInvoices(v *view.View) []OverdueInvoice {
+	s, today := v.State, v.Today()
+	// The tables tell a preview from the present state.
+	version := [...]any{v.Coop.Changed(), today, s.Ledger.Accounts.Identity(), s.Invoices.Invoices.Identity()}
+	return slices.Clone(view.Derive(v, "overdue invoices", version, func() []OverdueInvoice {
+		return InvoicesDueBefore(v, today)
+	}))
+}
 
 // InvoicesDueBefore returns the invoices that will be overdue on a day unless they are paid, the earliest due first.
 func InvoicesDueBefore(v *view.View, day bank.Day) (all []OverdueInvoice) {
@@ -34,7 +42,7 @@ func InvoicesDueBefore(v *view.View, day bank.Day) (all []OverdueInvoice) {
 		if party.due >= day || !mayOwe(s, k) {
 			continue
 		}
-		for _, o := range new(debts.OwedCache).In(s, k) {
+		for _, o := range debts.OwedCacheOf(v).In(s, k) {
 			v, _ := s.Invoices.Invoices.Get(o.Cause)
 			if due := dueDay(s, v); o.Left < 0 && v.Direct.Issued && due < day {
 				all = append(all, OverdueInvoice{v, due, -o.Left, o.Assumed})

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/crdt/rules/allowance"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/fund"
 	"coop/crdt/rules/invoice"
@@ -44,6 +45,8 @@ type OwedCache struct {
 	stretches map[stretch][]*candidate
 	unpaid    []Unpaid // nil until it is needed
 	duesLines *bool    // see [OwedCache.hasDuesLines]
+
+	awaited map[ledger.AccountKey][]allowance.Cost // see [OwedCache.awaitedCosts]
 }
 
 // OwedCacheOf returns the cache that a view keeps for its state.
@@ -58,20 +61,50 @@ func (c *OwedCache) In(s *coop.State, k ledger.AccountKey) []Owed {
 		c.byAccount = map[ledger.AccountKey][]Owed{}
 	}
 	if _, ok := c.byAccount[k]; !ok {
-		c.byAccount[k] = OwedIn(s, k, math.MaxInt)
+		c.byAccount[k] = c.scan(s, k, math.MaxInt)
 	}
 	return c.byAccount[k]
 }
 
 // OwedIn is [OwedCache.In] without the cache. It reads at most limit entries.
 func OwedIn(s *coop.State, k ledger.AccountKey, limit int) []Owed {
+	return new(OwedCache).scan(s, k, limit)
+}
+
+// awaitedCosts returns the costs that wait for approval and count as owed in an account, newest first.
+func (c *OwedCache) awaitedCosts(s *coop.State, k ledger.AccountKey) []allowance.Cost {
+	if c.awaited == nil {
+		c.awaited = map[ledger.AccountKey][]allowance.Cost{}
+		for cost := range s.Allowances.Unreviewed() {
+			if isAwaitedDebt(s, cost) {
+				to := ledger.AccountKey{Unit: cost.Unit, Owner: cost.To}
+				c.awaited[to] = append(c.awaited[to], cost)
+			}
+		}
+	}
+	return c.awaited[k]
+}
+
+// owedTo is [OwedTo] for a caller who asks about many accounts.
+func (c *OwedCache) owedTo(s *coop.State, k ledger.AccountKey) int64 {
+	owed := s.Ledger.Account(k).Balance
+	for _, cost := range c.awaitedCosts(s, k) {
+		owed += cost.Amount
+	}
+	return owed
+}
+
+func (c *OwedCache) scan(s *coop.State, k ledger.AccountKey, limit int) []Owed {
 	if isWorkersPay(s, k.Owner) {
 		all, _ := WagesIn(s, k)
 		return all
 	}
-	x := debtScan{State: s, account: k, isPerson: s.People.Members.Has(k.Owner), awaited: map[record.ID]bool{}}
+	x := debtScan{
+		State: s, account: k, isPerson: s.People.Members.Has(k.Owner),
+		added: map[record.ID]bool{}, awaited: map[record.ID]bool{},
+	}
 	if !x.isPerson {
-		visitUnposted(s, k, x.add)
+		c.visitUnposted(s, k, x.add)
 	}
 	x.readEntries(limit)
 	var excess []Owed
@@ -107,6 +140,8 @@ type debtScan struct {
 	isPerson bool
 	all      []Owed // the debts, and the payments that name none
 	named    []Owed // the sums of the other payments, by the debt that they name
+
+	added map[record.ID]bool // the causes of the debts in all
 
 	// awaited has true for each debt or line that is paired with one that was read, and false once it is read itself.
 	awaited map[record.ID]bool
@@ -178,7 +213,12 @@ func (x *debtScan) awaits() bool {
 
 // add notes a change of a debt or, without a cause, a payment.
 func (x *debtScan) add(cause record.ID, day bank.Day, n int64) {
-	x.all = addOwed(x.all, cause, day, n)
+	if x.added[cause] {
+		x.all = addOwed(x.all, cause, day, n)
+	} else { // an account can have thousands of open debts, so do not search them
+		x.all = append(x.all, Owed{Cause: cause, Day: day, Total: n, Left: n})
+		x.added[cause] = cause != record.ID{}
+	}
 	if cause == (record.ID{}) || x.isPerson {
 		return
 	}
@@ -285,7 +325,9 @@ func debtCause(s *coop.State, p ledger.Payment, owner record.ID) (cause record.I
 }
 
 // visitUnposted visits what a supplier has invoiced for orders in progress, and the costs that await a review.
-func visitUnposted(s *coop.State, k ledger.AccountKey, visit func(cause record.ID, day bank.Day, n int64)) {
+func (c *OwedCache) visitUnposted(
+	s *coop.State, k ledger.AccountKey, visit func(cause record.ID, day bank.Day, n int64),
+) {
 	for v := range view.FirstOf(s.Invoices.From(k.Owner), MaxOwedInvoices) {
 		for _, p := range v.Parts {
 			if o, _ := s.Orders.Orders.Get(p.Order); !v.Withdrawn && v.Unit == k.Unit && !o.Status.Final() {
@@ -293,11 +335,13 @@ func visitUnposted(s *coop.State, k ledger.AccountKey, visit func(cause record.I
 			}
 		}
 	}
-	for c := range s.Allowances.Unreviewed() {
-		if isAwaitedDebt(s, c) && c.To == k.Owner && c.Unit == k.Unit {
-			v, _ := s.Invoices.Invoices.Get(c.Cause)
-			visit(c.Cause, cmp.Or(v.Day, s.YearEnv().DeliveryDay(c.Cause)), c.Amount)
+	for _, cost := range c.awaitedCosts(s, k) {
+		v, _ := s.Invoices.Invoices.Get(cost.Cause)
+		day := v.Day
+		if day == 0 {
+			day = s.YearEnv().DeliveryDay(cost.Cause)
 		}
+		visit(cost.Cause, day, cost.Amount)
 	}
 }
 

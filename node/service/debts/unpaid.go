@@ -2,7 +2,6 @@ package debts
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"coop/crdt/coop"
@@ -45,9 +44,17 @@ func (u Unpaid) PayableFrom() bank.Day {
 	return u.Day
 }
 
+// MayBePaidBetween reports whether [MaybePaid] looks for u's payment on any of the days from first to last.
+func (u Unpaid) MayBePaidBetween(first, last bank.Day) bool {
+	return u.Day-maxPaidBefore <= last && first <= u.Day+maxPaidAfter
+}
+
 // AllUnpaid returns everything that is waiting for a bank line, oldest first.
-func AllUnpaid(s *coop.State) []Unpaid {
-	all := slices.Concat(UnpaidOfSuppliers(s), UnpaidSales(s), unpaidOfPeople(s), AllUnpaidDues(s), UnpaidWages(s))
+func AllUnpaid(s *coop.State) []Unpaid { return new(OwedCache).AllUnpaid(s) }
+
+// AllUnpaid is like the function [AllUnpaid], and keeps the suppliers' debts for further questions.
+func (c *OwedCache) AllUnpaid(s *coop.State) []Unpaid {
+	all := slices.Concat(c.UnpaidOfSuppliers(s), UnpaidSales(s), unpaidOfPeople(s), AllUnpaidDues(s), UnpaidWages(s))
 	for _, u := range claimsBeyondPayouts(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
 		m, _ := s.People.Members.Get(u.Party)
@@ -68,9 +75,11 @@ func AllUnpaid(s *coop.State) []Unpaid {
 }
 
 // UnpaidOfSuppliers returns the open debts in the accounts of suppliers and customers.
-func UnpaidOfSuppliers(s *coop.State) []Unpaid { return unpaidOfOwners(s, ledger.OwnerSupplier) }
+func (c *OwedCache) UnpaidOfSuppliers(s *coop.State) []Unpaid {
+	return c.unpaidOfOwners(s, ledger.OwnerSupplier)
+}
 
-func unpaidOfOwners(s *coop.State, kind ledger.OwnerKind) (all []Unpaid) {
+func (c *OwedCache) unpaidOfOwners(s *coop.State, kind ledger.OwnerKind) (all []Unpaid) {
 	ordering := map[record.ID]bool{}
 	for o := range s.Orders.Active() {
 		ordering[o.Supplier] = true
@@ -80,10 +89,11 @@ func unpaidOfOwners(s *coop.State, kind ledger.OwnerKind) (all []Unpaid) {
 			continue
 		}
 		for _, unit := range view.Units(s) {
-			if !ordering[id] && OwedTo(s, unit, id) == 0 {
+			k := ledger.AccountKey{Unit: unit, Owner: id}
+			if !ordering[id] && c.owedTo(s, k) == 0 {
 				continue
 			}
-			for _, owed := range OwedIn(s, ledger.AccountKey{Unit: unit, Owner: id}, math.MaxInt) {
+			for _, owed := range c.In(s, k) {
 				if owed.Left != 0 {
 					all = append(all, unpaidDebt(s, id, unit, owed))
 				}

@@ -123,7 +123,7 @@ func UnpaidWages(s *coop.State) (all []Unpaid) {
 	if s.Wages.Debts.Len() == 0 {
 		return nil
 	}
-	return unpaidOfOwners(s, ledger.OwnerPay)
+	return new(OwedCache).unpaidOfOwners(s, ledger.OwnerPay)
 }
 
 // DescribeWage names a worker's pay, or the payroll deductions, with the month.

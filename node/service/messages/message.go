@@ -182,8 +182,12 @@ func IsUnread(v *view.View, m *Message) bool { return !m.settled && m.place > re
 
 // Unread counts the unread messages of a conversation, and returns the mark with which they would be read.
 func Unread(v *view.View, with record.ID) (n int, mark view.ReadMark) {
+	return InboxOf(v).unread(v, with)
+}
+
+func (in *Inbox) unread(v *view.View, with record.ID) (n int, mark view.ReadMark) {
 	upTo := readUpTo(v, with)
-	for _, m := range InboxOf(v).with[with] {
+	for _, m := range in.with[with] {
 		if m.settled || m.place <= upTo {
 			continue
 		}

@@ -25,8 +25,9 @@ const maxMessageTasks = 20
 
 // messageTasks has one task for each sender. Its sentence names nobody, because tasks become reminders.
 func messageTasks(v *view.View) (list view.TaskList) {
-	for _, with := range Correspondents(v) {
-		if n, mark := Unread(v, with); n > 0 && v.Hears(ConversationThread(with)) != view.Quiet {
+	inbox := InboxOf(v)
+	for _, with := range inbox.people {
+		if n, mark := inbox.unread(v, with); n > 0 && v.Hears(ConversationThread(with)) != view.Quiet {
 			list.AddUpTo(maxMessageTasks, view.Task{
 				What: reason.New("task/message"), People: []record.ID{with},
 				Dismiss: view.DismissKey(TaskMessage, mark.Last),

@@ -25,11 +25,14 @@ func YearDuplicates(v *view.View, y year.Year) (all []Gap) {
 	if s.YearEnv().Status(y) == year.Final {
 		return nil
 	}
-	var owed debts.OwedCache
+	owed := debts.OwedCacheOf(v)
 	listed := map[bank.Key]bool{}
-	for _, u := range slices.Concat(debts.UnpaidOfSuppliers(s), debts.UntransferredClaims(s), debts.UnpaidSales(s),
+	for _, u := range slices.Concat(owed.UnpaidOfSuppliers(s), debts.UntransferredClaims(s), debts.UnpaidSales(s),
 		debts.AllUnpaidDues(s)) {
-		if lines := debts.MaybePaid(s, &owed, u); len(lines) > 0 && (y.Contains(u.Day) || y.Contains(lines[0].Day)) {
+		if !u.MayBePaidBetween(y.FirstDay(), y.LastDay()) {
+			continue
+		}
+		if lines := debts.MaybePaid(s, owed, u); len(lines) > 0 && (y.Contains(u.Day) || y.Contains(lines[0].Day)) {
 			sum := reason.Amount{N: lines[0].Magnitude(), Unit: u.Unit}
 			what := reason.New("gap/maybe-paid", u.What, sum, lines[0].Day.String())
 			listed[lines[0]] = true
