@@ -60,7 +60,8 @@ func (c *Coop) foundGrown(size Size, template string, roles ...string) *grownCoo
 		c.makeMembers(names, roles...)
 		roles = nil
 	}
-	g.bank.book("grants", "Start-up grant", 50_000_00)
+	const grantPerMember = 10_000_00 // enough for the wages until the first invoices are paid
+	g.bank.book("grants", "Start-up grant", grantPerMember*int64(size.Members))
 	g.bank.confirmEntries()
 	return g
 }

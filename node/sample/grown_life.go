@@ -78,7 +78,12 @@ func (g *grownCoop) discuss() {
 // leaveOpenMoney leaves a claim, a bill, a group payment, a fund, a budget and a funding round.
 func (g *grownCoop) leaveOpenMoney() {
 	g.claimExpense(bo, "12.90", "office", "Labels and tape")
-	g.do(alex, payments.SendBill{Note: "Summer party", Everyone: true, Amount: "3", To: "treasury"})
+	const maxGuests = 40 // a bill cannot go to hundreds
+	bill := payments.SendBill{Note: "Summer party", Amount: "3", To: "treasury"}
+	for _, name := range g.members[:min(len(g.members), maxGuests)] {
+		bill.Lines = append(bill.Lines, payments.BillLine{Who: name})
+	}
+	g.do(alex, bill)
 	g.do(bo, payments.ProposeJournal{Note: "Trip", Legs: []payments.JournalLeg{
 		{From: carmen, To: bo, Amount: "2"}, {From: alex, To: bo, Amount: "2"},
 	}})
