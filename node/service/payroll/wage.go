@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/menu"
+	"coop/crdt/rules/period"
 	"coop/crdt/rules/wage"
 	"coop/crdt/rules/year"
 	"coop/node/reminder"
@@ -34,6 +35,16 @@ var WageSubject = view.Subject{
 	Notify:          notifyOfWage,
 }
 
+// recentMonthsWithoutPay works out whole pay lists, and every page of a treasurer asks for it. The result is therefore
+// kept until the co-op or the day changes.
+func recentMonthsWithoutPay(v *view.View) []period.Month {
+	const remindedMonths = 3
+	now := year.MonthOf(v.Today())
+	return view.Derive(v, "months without pay", [...]any{v.Coop.Changed(), v.Today()}, func() []period.Month {
+		return MonthsWithoutPay(v, now-remindedMonths, now)
+	})
+}
+
 func wageTasks(v *view.View) (list view.TaskList) {
 	s := v.State
 	for id, l := range s.Wages.Waiting.All() {
@@ -45,9 +56,7 @@ func wageTasks(v *view.View) (list view.TaskList) {
 	if !v.Me.Holds(member.Treasurer) {
 		return list
 	}
-	const remindedMonths = 3
-	now := year.MonthOf(v.Today())
-	for _, m := range MonthsWithoutPay(v, now-remindedMonths, now) {
+	for _, m := range recentMonthsWithoutPay(v) {
 		if id := wage.ListID(m); !s.Wages.Waiting.Has(id) {
 			list.Add(view.Task{
 				What: reason.New("task/enter-wages", view.MonthName(m)), Dismiss: view.DismissKey(TaskWages, id),
