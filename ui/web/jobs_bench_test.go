@@ -24,7 +24,7 @@ func BenchmarkTargetBookedJobs(b *testing.B) {
 	for _, page := range []struct{ name, path, want string }{
 		{"day", "/jobs", "Cargo"},
 		{"home", "/", "Cargo"},
-		{"invoices", "/invoices", "Booked jobs"},
+		{"invoices", "/invoices", "booked jobs"},
 		{"confirm", "/billing/jobs", "Customer 39"},
 	} {
 		webtest.WantText(b, ana.Get(page.path), page.want)
