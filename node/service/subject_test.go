@@ -30,7 +30,8 @@ func TestSubjectsDeclareKinds(t *testing.T) {
 		source += string(b)
 	}
 	find := func(pattern, in string) [][]string { return regexp.MustCompile(pattern).FindAllStringSubmatch(in, -1) }
-	if declared := find(`(?m)^var \w+ = view\.Subject\{`, source); len(declared) != len(service.Subjects) {
+	declared := find(`(?m)^(var \w+ =|\treturn) view\.Subject\{`, source)
+	if len(declared) != len(service.Subjects) {
 		t.Errorf("the source has %d subjects, and the list %d", len(declared), len(service.Subjects))
 	}
 	for _, s := range service.Subjects {
