@@ -37,7 +37,7 @@ const reportNotice = `(notice => {
 	const report = () => fetch('/test/' + (notice.checkVisibility() ? 'shown' : 'hidden'))
 	new MutationObserver(report).observe(notice, {attributes: true})
 	return notice.checkVisibility()
-})(document.querySelector('#waiting p'))`
+})(document.querySelector('#busy p'))`
 
 func TestSlowPagesAndDownloadsShowANoticeUntilTheyArrive(t *testing.T) {
 	tier.Long(t)

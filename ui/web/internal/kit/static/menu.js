@@ -27,7 +27,7 @@ addEventListener('hashchange', reveal)
 // A slow page, form or download shows a notice until the server has finished. Some forms have their own.
 let watching
 const watchServer = async () => {
-  const notice = document.querySelector('#waiting p')
+  const notice = document.querySelector('#busy p')
   const timer = setTimeout(() => { notice.hidden = false }, 300)
   await fetch('/idle').catch(() => {})
   clearTimeout(timer)
