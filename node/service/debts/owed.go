@@ -85,8 +85,8 @@ func (c *OwedCache) awaitedCosts(s *coop.State, k ledger.AccountKey) []allowance
 	return c.awaited[k]
 }
 
-// owedTo is [OwedTo] for a caller who asks about many accounts.
-func (c *OwedCache) owedTo(s *coop.State, k ledger.AccountKey) int64 {
+// OwedTo is like the function [OwedTo], for a caller who asks many times.
+func (c *OwedCache) OwedTo(s *coop.State, k ledger.AccountKey) int64 {
 	owed := s.Ledger.Account(k).Balance
 	for _, cost := range c.awaitedCosts(s, k) {
 		owed += cost.Amount

@@ -129,7 +129,7 @@ func WrittenOff(s *coop.State, k ledger.AccountKey) (sum int64) {
 func OwedTo(s *coop.State, unit string, supplier record.ID) int64 {
 	owed := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: supplier}).Balance
 	for c := range s.Allowances.Unreviewed() {
-		if isAwaitedDebt(s, c) && c.To == supplier && c.Unit == unit {
+		if c.To == supplier && c.Unit == unit && isAwaitedDebt(s, c) {
 			owed += c.Amount
 		}
 	}

@@ -21,7 +21,7 @@ type approvals struct {
 }
 
 func approvalsOf(v *view.View) *approvals {
-	return view.Memo(v, func() *approvals { return findApprovals(v.State) })
+	return view.Memo(v, func() *approvals { return OwedCacheOf(v).findApprovals(v.State) })
 }
 
 // ApprovedDebt returns [OwedTo] less what is [Unapproved]. If no cost waits, that is the account's balance.
@@ -30,19 +30,19 @@ func ApprovedDebt(v *view.View, k ledger.AccountKey) int64 {
 		return v.State.Ledger.Account(k).Balance
 	}
 	unapproved, _ := UnapprovedIn(v, k)
-	return OwedTo(v.State, k.Unit, k.Owner) - unapproved
+	return OwedCacheOf(v).OwedTo(v.State, k) - unapproved
 }
 
 // Unapproved returns the debts to suppliers that should not be transferred yet, because a cost of theirs waits for
 // approval. It deducts the lines that name them, also before those are booked. The caller must not modify the result.
 func Unapproved(v *view.View) []Unpaid { return approvalsOf(v).debts }
 
-func findApprovals(s *coop.State) *approvals {
+func (c *OwedCache) findApprovals(s *coop.State) *approvals {
 	accounts, causes := awaitingApproval(s)
 	found := &approvals{accounts: accounts}
 	pairer := NewPairer(s, "", bank.Key{})
 	for _, k := range accounts {
-		for _, o := range OwedIn(s, k, maxOwedScan) {
+		for _, o := range c.scan(s, k, maxOwedScan) {
 			if !causes[o.Cause] {
 				continue
 			}
@@ -61,7 +61,7 @@ func findApprovals(s *coop.State) *approvals {
 func awaitingApproval(s *coop.State) (accounts []ledger.AccountKey, causes map[record.ID]bool) {
 	causes = map[record.ID]bool{}
 	for c := range s.Allowances.Unreviewed() {
-		if !isAwaitedDebt(s, c) || s.Ledger.KindOf(c.To) != ledger.OwnerSupplier {
+		if s.Ledger.KindOf(c.To) != ledger.OwnerSupplier || !isAwaitedDebt(s, c) {
 			continue
 		}
 		if k := (ledger.AccountKey{Unit: c.Unit, Owner: c.To}); !slices.Contains(accounts, k) {

@@ -90,7 +90,7 @@ func (c *OwedCache) unpaidOfOwners(s *coop.State, kind ledger.OwnerKind) (all []
 		}
 		for _, unit := range view.Units(s) {
 			k := ledger.AccountKey{Unit: unit, Owner: id}
-			if !ordering[id] && c.owedTo(s, k) == 0 {
+			if !ordering[id] && c.OwedTo(s, k) == 0 {
 				continue
 			}
 			for _, owed := range c.In(s, k) {

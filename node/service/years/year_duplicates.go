@@ -47,7 +47,10 @@ func YearDuplicates(v *view.View, y year.Year) (all []Gap) {
 func overpaidSuppliers(v *view.View, y year.Year) (all []Gap) {
 	s := v.State
 	for id, o := range s.Ledger.NamedOwners() {
-		if o.Kind != ledger.OwnerSupplier || s.Clients.Clients.Has(id) || debts.OwedTo(s, o.Unit, id) >= 0 {
+		if o.Kind != ledger.OwnerSupplier || s.Clients.Clients.Has(id) {
+			continue
+		}
+		if debts.OwedCacheOf(v).OwedTo(s, ledger.AccountKey{Unit: o.Unit, Owner: id}) >= 0 {
 			continue
 		}
 		var upToEnd int64 // the balance without later payments

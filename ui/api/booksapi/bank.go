@@ -377,11 +377,14 @@ func describeBankEntry(
 // overpaysSupplier reports whether the line k pays a supplier who, with it, has received more than they invoiced.
 // Reports show that excess as an asset.
 func overpaysSupplier(pr *api.Presenter, k bank.Key, other ledger.AccountKey) bool {
-	owed := debts.OwedTo(pr.State, other.Unit, other.Owner)
+	if k.Amount >= 0 || pr.State.Ledger.KindOf(other.Owner) != ledger.OwnerSupplier {
+		return false
+	}
+	owed := debts.OwedCacheOf(pr.View).OwedTo(pr.State, other)
 	if l, _ := pr.State.Bank.Line(k); !l.Posted || l.Versions[0].Other != other.Owner {
 		owed += k.Amount
 	}
-	return k.Amount < 0 && owed < 0 && pr.State.Ledger.KindOf(other.Owner) == ledger.OwnerSupplier
+	return owed < 0
 }
 
 // payoutRecipient returns the person who requested a payout, or nil if there is no such payout.
