@@ -99,6 +99,7 @@ func TestCoopUpgradesInABrowserWithoutOneMember(t *testing.T) {
 	b.signIn("bo")
 	b.reviewPayment()
 	b.shows("main", "must upgrade its rules before it can do this")
+	b.until("the guard of typing, which loads after the page", `'guarded' in document.body.dataset`)
 	b.press("See what is needed")
 	b.until("the question about the refused form",
 		`[...document.querySelectorAll('dialog[open] [value=discard]')].some(e => !e.click())`)
