@@ -142,11 +142,7 @@ func reviewCostsTasks(v *view.View) (list view.TaskList) {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
 		used := v.State.Allowances.Used(k) - takenBack[k]
 		if !seen[k] && used > 0 && 2*used >= v.State.People.SpendingAllowance(c.Unit) {
-			sum := reason.Amount{N: used, Unit: c.Unit}
-			what := reason.New("task/review-costs", c.By, sum)
-			if c.By == v.Me.ID {
-				what = reason.New("task/review-own-costs", sum)
-			}
+			what := reason.New("task/review-costs", c.By, reason.Amount{N: used, Unit: c.Unit})
 			list.Add(view.Task{What: what, Dismiss: view.DismissKey(TaskReviewCosts, c.ID)})
 		}
 		seen[k] = true
