@@ -30,6 +30,10 @@ var built = map[string][]string{
 		"amount/out-of-range", "effect/card-size", "effect/days", "effect/parts", "effect/people", "effect/text-length",
 		"proposal/title-length", "vote/reason-length",
 	},
+	"node/service/orders/allowance.go code": {"allowance/would-wait", "allowance/own-would-wait"},
+	"node/service/sales/sale_booking_answer.go code": {
+		"task/cancel-booking", "task/refused-job", "task/tell-customer", "task/refusal-overruled",
+	},
 	"node/service/work/job_notifications.go code": {
 		"job/news-visit", "job/news-booked", "job/news-off-visit", "job/news-booked-off", "job/news-cancelled",
 		"job/news-booked-cancelled", "job/news-declined", "job/news-booked-declined",
