@@ -154,13 +154,13 @@ func (c *Coop) refusalsOf(guest record.ID) []record.ID {
 		*r = refusals{decided, c.branch.id(), map[record.ID][]record.ID{}}
 		for id, p := range all.Proposals.All() {
 			if p.Status == proposal.StatusRejected {
-				for _, candidate := range candidatesOf(p) {
+				for _, candidate := range proposal.Admitted(p.Effects) {
 					r.byGuest[candidate] = append(r.byGuest[candidate], id)
 				}
 			}
 		}
 	}
-	admits := func(p proposal.Proposal) bool { return slices.Contains(candidatesOf(p), guest) }
+	admits := func(p proposal.Proposal) bool { return slices.Contains(proposal.Admitted(p.Effects), guest) }
 	if r.byGuest[guest] == nil || slices.ContainsFunc(c.OpenProposals(), admits) {
 		return nil
 	}

@@ -71,7 +71,7 @@ func (v *View) admissionVotes() map[record.ID]votesOnPerson {
 	return Derive(v, "admission votes", all.Identity(), func() map[record.ID]votesOnPerson {
 		byPerson := map[record.ID]votesOnPerson{}
 		for id, p := range all.All() {
-			for _, person := range Admitted(p.Effects) {
+			for _, person := range proposal.Admitted(p.Effects) {
 				votes := byPerson[person]
 				if other, ok := all.Get(votes.current); !ok || supersedes(p, other) {
 					votes.current = id
@@ -97,16 +97,6 @@ func supersedes(p, other proposal.Proposal) bool {
 		return p.Since < other.Since // all further votes go to the first
 	}
 	return p.Since > other.Since
-}
-
-// Admitted returns the people whom effects would make members.
-func Admitted(effects []proposal.Effect) (people []record.ID) {
-	for _, e := range effects {
-		if e.Kind == proposal.EffectMembers {
-			people = append(people, e.Members...)
-		}
-	}
-	return people
 }
 
 // droppedApplicantName returns the name of someone whom a proposal named, and whose request the state no longer

@@ -164,13 +164,8 @@ type votesByPerson map[record.ID][]admissionVote
 
 func (all votesByPerson) add(p proposal.Proposal) {
 	vote := admissionVote{proposal: p.ID, deadline: p.ClosesAt}
-	for _, e := range p.Effects {
-		if e.Kind != proposal.EffectMembers {
-			continue
-		}
-		for _, person := range e.Members {
-			all[person] = append(all[person], vote)
-		}
+	for _, person := range proposal.Admitted(p.Effects) {
+		all[person] = append(all[person], vote)
 	}
 }
 

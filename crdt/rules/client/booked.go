@@ -16,7 +16,7 @@ import (
 // MaxQuantity limits [Charge.Quantity]. It is a protocol constant.
 const MaxQuantity = 100_000
 
-// Charge is what a booked job costs. It does not follow the visit's length or the hours that were worked.
+// Charge is the price of a booked job. It does not follow the visit's length or the hours that were worked.
 type Charge struct {
 	_        struct{}      `cbor:",toarray"`
 	Hourly   bool          `field:"1"` // whether Quantity is in minutes, and Price for an hour

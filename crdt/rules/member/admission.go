@@ -117,8 +117,13 @@ func (s *State) Endorse(by Member, r *record.Record) error {
 
 // endorsed reports whether a guest meets all conditions for becoming a member without a decision.
 func (s *State) endorsed(id record.ID) bool {
+	return s.HasAllEndorsements(id) && s.checkPromotion(id) == nil
+}
+
+// HasAllEndorsements reports whether a guest has as many endorsements as the bylaws need, including a sponsor's.
+func (s *State) HasAllEndorsements(id record.ID) bool {
 	endorsers, needed := s.Endorsers(id), s.Bylaws.Number(EndorsementsNeeded)
-	return needed > 0 && int64(len(endorsers)) >= needed && s.AnySponsor(endorsers) && s.checkPromotion(id) == nil
+	return needed > 0 && int64(len(endorsers)) >= needed && s.AnySponsor(endorsers)
 }
 
 func (s *State) promoteIfEndorsed(id record.ID) {

@@ -156,6 +156,16 @@ func AllEffects(effects []Effect, choices []Choice) []Effect {
 	return all
 }
 
+// Admitted returns the people whom effects would make members.
+func Admitted(effects []Effect) (people []record.ID) {
+	for _, e := range effects {
+		if e.Kind == EffectMembers {
+			people = append(people, e.Members...)
+		}
+	}
+	return people
+}
+
 // OpenMeeting lets new polls and proxies name a meeting. Its ID must be that of the record that
 // called it, because tellers count the notice period from there.
 func (s *State) OpenMeeting(id record.ID) { s.Meetings.Put(id, true) }

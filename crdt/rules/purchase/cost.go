@@ -9,7 +9,7 @@ import (
 	"coop/crdt/rules/ledger"
 )
 
-// Cost is what purchases take from a budget, in minor units. A refund makes it negative.
+// Cost is the amount that purchases take from a budget, in minor units. A refund makes it negative.
 type Cost struct {
 	Booked  int64
 	Waiting int64 // what would be booked with an approval or a second signature
@@ -20,7 +20,7 @@ func (c Cost) Total() int64 { return c.Booked + c.Waiting }
 
 func (c Cost) plus(o Cost) Cost { return Cost{c.Booked + o.Booked, c.Waiting + o.Waiting} }
 
-// Budget returns a budget line as it stands. Its [ledger.Budget.Paid] includes its purchases, even those that wait, so
+// Budget returns the state of a budget line. Its [ledger.Budget.Paid] includes its purchases, even those that wait, so
 // that their money cannot be spent a second time in the meantime.
 func (e Env) Budget(key ledger.BudgetKey) (ledger.Budget, bool) {
 	b, ok := e.Ledger.Budgets.Get(key)
@@ -61,7 +61,7 @@ func (e Env) CostOf(p Purchase) Cost {
 	return e.costOfClaim(c)
 }
 
-// hasBudget reports whether a purchase is assigned to a budget line, and so counts by itself.
+// hasBudget reports whether a purchase is assigned to a budget line, and so is counted separately.
 func (e Env) hasBudget(id record.ID) bool {
 	a, _ := e.Purchases.Assignments.Get(id)
 	return a.Budget != ledger.BudgetKey{}

@@ -204,7 +204,7 @@ func classesFirst(effects []proposal.Effect) []proposal.Effect {
 	if first < 0 {
 		return effects
 	}
-	admitted := view.Admitted(effects)
+	admitted := proposal.Admitted(effects)
 	placesNewMember := func(e proposal.Effect) bool {
 		isAdmitted := func(id record.ID) bool { return slices.Contains(admitted, id) }
 		return e.Kind == proposal.EffectClassMove && slices.ContainsFunc(e.Members, isAdmitted)

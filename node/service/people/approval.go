@@ -137,7 +137,7 @@ func DescribeApproval(v *view.View, ids []record.ID) *reason.Reason {
 		}
 	case proposal.KindOpen, proposal.KindPoll:
 		p, _ := v.State.Proposals.Proposals.Get(r.ID)
-		if admitted := view.Admitted(p.Effects); len(admitted) == 1 {
+		if admitted := proposal.Admitted(p.Effects); len(admitted) == 1 {
 			return describeProgress(v, admitted[0])
 		}
 	case proposal.KindCast, proposal.KindBallot:
@@ -191,10 +191,5 @@ func describeProgress(v *view.View, id record.ID) *reason.Reason {
 // AwaitsOnlyAgreement reports whether a guest is chosen or fully endorsed, and becomes a member by accepting the
 // agreement.
 func AwaitsOnlyAgreement(people *member.State, guest record.ID) bool {
-	return people.MustAgree(guest) && (people.Chosen.Has(guest) || hasAllEndorsements(people, guest))
-}
-
-func hasAllEndorsements(people *member.State, guest record.ID) bool {
-	endorsers, needed := people.Endorsers(guest), people.Bylaws.Number(member.EndorsementsNeeded)
-	return needed > 0 && int64(len(endorsers)) >= needed && people.AnySponsor(endorsers)
+	return people.MustAgree(guest) && (people.Chosen.Has(guest) || people.HasAllEndorsements(guest))
 }

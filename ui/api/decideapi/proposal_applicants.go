@@ -20,7 +20,7 @@ type Applicant struct {
 // describeApplicants returns [Effect.Applicants] for an effect of p. Each verification code takes about 10 ms.
 func describeApplicants(pr *api.Presenter, p proposal.Proposal, e proposal.Effect) (all []Applicant) {
 	people := pr.State.People
-	for _, id := range view.Admitted([]proposal.Effect{e}) {
+	for _, id := range proposal.Admitted([]proposal.Effect{e}) {
 		carried, applies := people.Applicant(id)
 		m, _ := people.Members.Get(id)
 		decision, _ := people.Chosen.Get(id)
