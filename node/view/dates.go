@@ -24,6 +24,15 @@ func DayAt(millis int64) bank.Day { return bank.DayOf(time.UnixMilli(millis).UTC
 // LocalDay returns the start of the local day that has the same date as t.
 func LocalDay(t time.Time) time.Time { return parse.At(t, time.Time{}) }
 
+// LocalTime returns the moment that is some minutes after midnight on a day, by the clocks of a zone.
+func LocalTime(day bank.Day, minutes int64, zone *time.Location) time.Time {
+	year, month, date := day.Time().Date()
+	return time.Date(year, month, date, 0, int(minutes), 0, 0, zone)
+}
+
+// MinuteOfDay returns the time of day of t in its own zone, as minutes after midnight. See [LocalTime].
+func MinuteOfDay(t time.Time) int64 { return int64(t.Hour()*60 + t.Minute()) }
+
 // MonthName formats a month as YYYY-MM.
 func MonthName(m period.Month) string { return m.Start().Format("2006-01") }
 

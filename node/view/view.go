@@ -97,6 +97,20 @@ func (v *View) InPast(id, act record.ID) bool {
 	return has && held && h.InPast(a, b)
 }
 
+// RecordTime returns a record's timestamp by its author's clock, or 0 if it is not stored.
+func (v *View) RecordTime(id record.ID) int64 {
+	h := v.Coop.History()
+	if ref, ok := h.Find(id); ok {
+		return h.At(ref).Time
+	}
+	return 0
+}
+
+// IsReceiving reports whether a connected peer has more records to send.
+func (v *View) IsReceiving() bool {
+	return slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live && p.Left > 0 })
+}
+
 // Section calls build, which computes one part of a view. If that panics, the rest of the view
 // can still be shown: Section adds a warning to [Local.Bugs].
 func (v *View) Section(build func()) {

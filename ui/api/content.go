@@ -101,15 +101,6 @@ func (pr *Presenter) IsHidden(id, owner record.ID) bool {
 	return h != nil && (h.Here || !pr.IsMine(owner))
 }
 
-// RecordTime returns a record's timestamp by its author's clock, or 0 if it is not stored.
-func (pr *Presenter) RecordTime(id record.ID) int64 {
-	h := pr.Coop.History()
-	if ref, ok := h.Find(id); ok {
-		return h.At(ref).Time
-	}
-	return 0
-}
-
 // DescribeChanges converts differences for a response.
 func DescribeChanges(all []document.Difference) []Change {
 	out := make([]Change, len(all))

@@ -10,7 +10,6 @@ import (
 	"coop/node/service/peers"
 	"coop/node/service/tellers"
 	"coop/node/view"
-	"coop/sync/replica"
 )
 
 // The tasks of changing computers.
@@ -51,8 +50,7 @@ func HasTypedPhrase(v *view.View) bool { return v.Words && (v.Origin.PhraseOnLoa
 // NeedsPhrase reports whether this device may still need the recovery phrase. Until it is confirmed, only the root key
 // can sign a replacement of the tellers. Records that are still arriving may be sealed to that key alone.
 func NeedsPhrase(v *view.View) bool {
-	receiving := slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live && p.Left > 0 })
-	return v.State == nil || !v.State.Committed.People.Devices.Has(v.Device) || receiving
+	return v.State == nil || !v.State.Committed.People.Devices.Has(v.Device) || v.IsReceiving()
 }
 
 func deletePhraseTasks(v *view.View) (list view.TaskList) {

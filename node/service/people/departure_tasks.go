@@ -100,7 +100,7 @@ func undoneTasks(v *view.View) (list view.TaskList) {
 		}
 		attempt := Attempts(v)[m.ID]
 		p := attempt.Proposal
-		last := max(p.ClosesAt, recordTime(v, LatestChange(v.State, m.ID).Act))
+		last := max(p.ClosesAt, v.RecordTime(LatestChange(v.State, m.ID).Act))
 		if what := whyUndone(v, m, attempt); what != nil && v.Now.Sub(time.UnixMilli(last)) < maxUndoneAge {
 			list.Add(view.Task{
 				What: what, People: []record.ID{m.ID}, Dismiss: view.DismissKey(TaskDepartureUndone, p.ID),
@@ -108,11 +108,6 @@ func undoneTasks(v *view.View) (list view.TaskList) {
 		}
 	}
 	return list
-}
-
-func recordTime(v *view.View, id record.ID) int64 {
-	ref, _ := v.Coop.History().Find(id)
-	return v.Coop.History().At(ref).Time
 }
 
 // whyUndone says why m is a member despite an attempt. It returns nil if it was withdrawn or voted down, or if they

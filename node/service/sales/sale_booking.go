@@ -44,12 +44,6 @@ func PublicServices(s *coop.State) (all []client.Service) {
 	return all
 }
 
-// LocalTime returns the moment that is some minutes after midnight on a day, by the clocks of a zone.
-func LocalTime(day bank.Day, minutes int64, zone *time.Location) time.Time {
-	year, month, date := day.Time().Date()
-	return time.Date(year, month, date, 0, int(minutes), 0, 0, zone)
-}
-
 // OpenTimes returns the periods within which a service can be booked, earliest first. They keep its notice, and each is
 // long enough for its least length. Opening hours that overlap or adjoin are one period.
 func OpenTimes(o client.Offer, now time.Time, zone *time.Location) []FreeTime {
@@ -64,7 +58,7 @@ func OpenTimes(o client.Offer, now time.Time, zone *time.Location) []FreeTime {
 			if opening.Weekdays&(1<<client.Weekday(day)) == 0 {
 				continue
 			}
-			next := FreeTime{LocalTime(day, opening.From, zone), LocalTime(day, opening.Until, zone), 1}
+			next := FreeTime{view.LocalTime(day, opening.From, zone), view.LocalTime(day, opening.Until, zone), 1}
 			switch last := len(all) - 1; {
 			case last < 0 || next.From.After(all[last].Until):
 				all = append(all, next)
@@ -118,7 +112,7 @@ func (c BookingChoice) Booking(s *coop.State) (*view.Booking, error) {
 	start := c.Start.In(view.ZoneOf(s.Committed.People))
 	b := &view.Booking{
 		Service: all[i].ID, Title: offer.Title, Unit: offer.Unit, Notice: offer.Notice,
-		Day: bank.DayOf(start), Start: int64(start.Hour()*60 + start.Minute()), Minutes: c.Minutes,
+		Day: bank.DayOf(start), Start: view.MinuteOfDay(start), Minutes: c.Minutes,
 		Charge: c.charge(), Addresses: c.Addresses, BillTo: c.BillTo,
 	}
 	b.Charge.Tax = offer.Tax

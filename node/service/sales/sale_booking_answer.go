@@ -200,7 +200,7 @@ func bookingTasks(v *view.View) (list view.TaskList) {
 }
 
 func startOf(v *view.View, day bank.Day, start int64) time.Time {
-	return LocalTime(day, start, view.ZoneOf(v.State.People))
+	return view.LocalTime(day, start, view.ZoneOf(v.State.People))
 }
 
 // aboutJob returns a sentence with the service and the start of a job.

@@ -9,7 +9,6 @@ import (
 	"coop/node/command"
 	"coop/node/service/peers"
 	"coop/node/view"
-	"coop/sync/replica"
 )
 
 // TakeOver makes this computer a teller in place of the sole voter's lost one, and removes that. It is a forced change
@@ -73,8 +72,7 @@ func AwaitsTakeOver(v *view.View) bool {
 // AwaitsOtherDevices reports whether the node is still looking for other devices, or receiving from one. They may have
 // records that the lost teller wrote after the backup, which would no longer count once it is removed.
 func AwaitsOtherDevices(v *view.View) bool {
-	isReceiving := slices.ContainsFunc(v.Peers, func(p replica.Peer) bool { return p.Live && p.Left > 0 })
-	return isReceiving || (len(otherDevices(v)) > 0 && !SearchedForPeers(v))
+	return v.IsReceiving() || (len(otherDevices(v)) > 0 && !SearchedForPeers(v))
 }
 
 // UnheardDevices returns the other devices that are unreachable, unless they have synced since this one was restored.

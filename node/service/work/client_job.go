@@ -58,9 +58,7 @@ func JobTitle(s *coop.State, j client.Job) string {
 
 // VisitTimes returns the start and end of a visit in this device's time zone.
 func VisitTimes(v client.Visit) (from, until time.Time) {
-	y, m, day := v.Day.Time().Date()
-	at := func(minute int64) time.Time { return time.Date(y, m, day, 0, int(minute), 0, 0, time.Local) }
-	return at(v.Start), at(v.Start + v.Minutes)
+	return view.LocalTime(v.Day, v.Start, time.Local), view.LocalTime(v.Day, v.Start+v.Minutes, time.Local)
 }
 
 // VisitMinutes returns how long a visit takes. That differs from its plan on the night when the clocks change.

@@ -194,16 +194,15 @@ func readWeekday(typed string) (int, bool) {
 // day, and without an end its length stays.
 func readVisitTimes(from, until string, p *client.Plan) error {
 	const dayMinutes = 24 * 60
-	minute := func(t time.Time) int64 { return int64(t.Hour()*60 + t.Minute()) }
 	start, err := readShiftStart(from)
 	day, badDay := readPlannedDay(from, p.First)
 	switch clock, isClock := parse.Clock(from); {
 	case err == nil:
-		p.First, p.Start = bank.DayOf(start), minute(start)
+		p.First, p.Start = bank.DayOf(start), view.MinuteOfDay(start)
 	case p.First == 0 || (!isClock && badDay != nil):
 		return err
 	case isClock:
-		p.Start = minute(clock)
+		p.Start = view.MinuteOfDay(clock)
 	default:
 		p.First = day
 	}
@@ -211,7 +210,8 @@ func readVisitTimes(from, until string, p *client.Plan) error {
 		return nil
 	}
 	end, err := readShiftEnd(until)
-	if p.Minutes = (minute(end) - p.Start + dayMinutes) % dayMinutes; err == nil && p.Minutes == 0 {
+	p.Minutes = (view.MinuteOfDay(end) - p.Start + dayMinutes) % dayMinutes
+	if err == nil && p.Minutes == 0 {
 		return reason.New("job/time")
 	}
 	return err

@@ -14,6 +14,7 @@ import (
 	"coop/node/command"
 	"coop/node/internal/input"
 	"coop/node/service/accounts"
+	"coop/node/view"
 )
 
 // DefaultOffer has the terms of a new service, where its planner states none.
@@ -172,8 +173,8 @@ func readOpening(typed string) (client.Opening, error) {
 	end, hasEnd := parse.Clock(strings.Replace(until, "24:00", "00:00", 1))
 	o := client.Opening{
 		Weekdays: weekdays,
-		From:     int64(start.Hour()*60 + start.Minute()),
-		Until:    cmp.Or(int64(end.Hour()*60+end.Minute()), 24*60),
+		From:     view.MinuteOfDay(start),
+		Until:    cmp.Or(view.MinuteOfDay(end), 24*60),
 	}
 	switch {
 	case !hasDays || !hasStart || !hasEnd:

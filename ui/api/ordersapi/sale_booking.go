@@ -81,7 +81,7 @@ func describeBooking(pr *api.Presenter, r view.CustomerRequest) CustomerRequest 
 	if r.Cancels == (record.ID{}) {
 		b := r.Booking
 		zone := sellingZone(pr)
-		from, until := sales.LocalTime(b.Day, b.Start, zone), sales.LocalTime(b.Day, b.Start+b.Minutes, zone)
+		from, until := view.LocalTime(b.Day, b.Start, zone), view.LocalTime(b.Day, b.Start+b.Minutes, zone)
 		line := SaleLine{Title: b.Title, Quantity: "1", From: new(from.UTC()), Until: new(until.UTC())}
 		out.Lines = append(out.Lines, line)
 		out.Unit = b.Unit

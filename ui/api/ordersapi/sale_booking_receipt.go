@@ -154,7 +154,7 @@ func (w replyWriter) addCancelling(out *PublicReceipt, job client.BookedJob, r c
 		out.Job.Heading = l.Say("You asked to cancel this booking")
 		out.Job.Notes = []string{l.Say("It stays booked until we confirm that.")}
 	default:
-		out.CancelUntil = sales.LocalTime(visit.Day, visit.Start, w.zone)
+		out.CancelUntil = view.LocalTime(visit.Day, visit.Start, w.zone)
 		sameTime := visit.Day == b.Day && visit.Start == b.Start && visit.Minutes == b.Minutes
 		if sameTime && job.Charge.Total() == b.Charge.Total() {
 			out.CancelUntil = out.CancelUntil.Add(-time.Duration(b.Notice) * time.Minute)

@@ -48,8 +48,8 @@ func getRegister(pr *api.Presenter, q RegisterRequest) (out RegisterResponse, er
 		if asOf, err = pr.FindAct(q.AsOf); err != nil {
 			return out, err
 		}
-		ref, _ := pr.Coop.History().Find(asOf)
-		out.AsOf, out.Time = &asOf, time.UnixMilli(pr.Coop.History().At(ref).Time).UTC()
+		out.AsOf = &asOf
+		out.Time = time.UnixMilli(pr.RecordTime(asOf)).UTC()
 	}
 	page, err := newPeoplePager(pr, q.Page)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/internal/parse"
 	"coop/node/service/work"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/kit"
@@ -99,7 +100,7 @@ func newDayChart(plan ordersapi.DayResponse) dayChart {
 // columnsOf returns the columns of a visit. It has at least one, and ends at midnight at the latest.
 func columnsOf(x ordersapi.Visit) (from, until int) {
 	clock, _ := parse.Clock(x.Start) // the API wrote it
-	start := clock.Hour()*60 + clock.Minute()
+	start := int(view.MinuteOfDay(clock))
 	from = start / columnMinutes
 	return from, min(max((start+int(x.Minutes))/columnMinutes, from+1), 24*columnsPerHour)
 }
@@ -141,7 +142,7 @@ func (c dayChart) fill(lane []chartCell, until int) []chartCell {
 
 // markTime marks a time of day in every lane that is free then.
 func (c dayChart) markTime(now time.Time) {
-	column := (now.Hour()*60 + now.Minute()) / columnMinutes
+	column := int(view.MinuteOfDay(now)) / columnMinutes
 	isFreeThen := func(cell chartCell) bool {
 		return cell.Visit == nil && cell.From <= column && column < cell.From+cell.Span
 	}
