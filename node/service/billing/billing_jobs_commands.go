@@ -78,7 +78,7 @@ func (cmd InvoiceJobs) find(v *view.View) (all []JobToBill, err error) {
 // findJobToBill returns the unbilled job with an ID prefix. It fails if "@" and another [JobToBill.Version] follow.
 func findJobToBill(v *view.View, typed string) (JobToBill, error) {
 	id, version, stated := strings.Cut(typed, "@")
-	b, err := view.FindRow(v.State.Clients.BookedJobs, id, reason.New("job/none", id))
+	b, err := work.FindBookedJob(v, id)
 	if err != nil {
 		return JobToBill{}, err
 	}

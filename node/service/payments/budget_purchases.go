@@ -220,12 +220,8 @@ func assignPurchaseTasks(v *view.View) (list view.TaskList) {
 			if !b.Suggests(p) {
 				continue
 			}
-			if len(list.Tasks) == maxBudgetTasks {
-				list.Hidden++
-				continue
-			}
 			cost := reason.Amount{N: p.Cost.Total(), Unit: p.Unit}
-			list.Add(view.Task{
+			list.AddUpTo(maxBudgetTasks, view.Task{
 				What:   reason.New("task/assign-purchase", p.What, cost, b.Purpose, p.ID, b.Key.Proposal, b.Key.Line),
 				Budget: &b.Key, Amounts: []reason.Amount{cost},
 			})

@@ -116,16 +116,24 @@ func openWithYes(a *command.Author, c member.JoinRequest) ([]command.Unsigned, e
 // openAdmission opens a proposal about people whom the command's earlier records may only just have brought in. Unlike
 // [decide.OpenProposal], it therefore does not try the effects on the present state.
 func openAdmission(a *command.Author, title string, effects ...proposal.Effect) ([]command.Unsigned, error) {
-	t, err := decide.OpenProposal{Title: title}.Resolve(a)
+	t, err := termsOf(a, title, proposal.RuleFor(effects), effects)
 	if err != nil {
 		return nil, err
 	}
-	t.Effects = effects
-	t.Rule = proposal.RuleFor(effects)
-	if err := decide.SetDeadline(a, &t, 0); err != nil {
-		return nil, err
-	}
 	return decide.OpenWithText(a, t, "")
+}
+
+// termsOf returns the terms of a vote with the usual deadline. It does not try the effects.
+func termsOf(a *command.Author, title string, rule proposal.Rule, effects []proposal.Effect) (proposal.Terms, error) {
+	t, err := decide.OpenProposal{Title: title}.Resolve(a)
+	if err != nil {
+		return t, err
+	}
+	t.Effects = effects
+	t.Rule = rule
+	t.Secret = t.MustBeSecret(a.State.People)
+	err = decide.SetDeadline(a, &t, 0)
+	return t, err
 }
 
 // ProposeMembers opens one proposal to make guests and applicants members. It forwards their join requests if needed.

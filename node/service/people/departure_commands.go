@@ -48,7 +48,7 @@ func (cmd RecordDeparture) Votes(a *command.Author) (votes []proposal.Terms, err
 		return nil, err
 	}
 	for _, effects := range steps {
-		t, err := termsOf(a, effects)
+		t, err := departureTerms(a, effects)
 		if err != nil {
 			return nil, err
 		}
@@ -116,7 +116,7 @@ func departureSteps(v *view.View, end proposal.Effect) (steps [][]proposal.Effec
 	if len(handover) > 0 {
 		steps = append(steps, handover)
 	}
-	if tooFew != nil && (tryLast(v, nil, last) != nil) {
+	if tooFew != nil && tryLast(v, nil, last) != nil {
 		if steps == nil {
 			return nil, tooFew
 		}
@@ -159,19 +159,12 @@ func isUnderVote(v *view.View, m member.Member, e proposal.Effect) bool {
 	})
 }
 
-func termsOf(a *command.Author, effects []proposal.Effect) (proposal.Terms, error) {
-	t, err := decide.OpenProposal{Title: DepartureTitle(a.State, effects)}.Resolve(a)
-	if err != nil {
-		return t, err
+func departureTerms(a *command.Author, effects []proposal.Effect) (proposal.Terms, error) {
+	rule := proposal.RuleFor(effects)
+	if rule == proposal.Ordinary && effects[0].Kind == proposal.EffectAdjust {
+		rule = proposal.Governance // two such votes then share a yes, and nobody's node casts the second
 	}
-	t.Effects = effects
-	t.Rule = proposal.RuleFor(effects)
-	if t.Rule == proposal.Ordinary && effects[0].Kind == proposal.EffectAdjust {
-		t.Rule = proposal.Governance // two such votes then share a yes, and nobody's node casts the second
-	}
-	t.Secret = t.MustBeSecret(a.State.People)
-	err = decide.SetDeadline(a, &t, 0)
-	return t, err
+	return termsOf(a, DepartureTitle(a.State, effects), rule, effects)
 }
 
 func openAll(a *command.Author, votes ...proposal.Terms) (all []command.Unsigned, err error) {
@@ -237,7 +230,7 @@ func (cmd ReturnDues) Vote(a *command.Author) (t proposal.Terms, err error) {
 	if err := decide.CheckEffectsApply(a, effects); err != nil {
 		return t, err
 	}
-	return termsOf(a, effects)
+	return departureTerms(a, effects)
 }
 
 // Stay says that the user is still a member. That undoes the record of their death or resignation, and any vote on it

@@ -48,7 +48,5 @@ func fillRoleTasks(v *view.View) (list view.TaskList) {
 
 func isRoleUnderVote(v *view.View, role string) bool {
 	fills := func(e proposal.Effect) bool { return e.Kind == proposal.EffectOffice && e.On && e.Name == role }
-	return slices.ContainsFunc(v.OpenProposals(), func(p *proposal.Proposal) bool {
-		return slices.ContainsFunc(p.Effects, fills)
-	})
+	return v.UnderVote(fills)
 }

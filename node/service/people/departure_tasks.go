@@ -80,8 +80,8 @@ func Attempts(v *view.View) map[record.ID]Attempt {
 	})
 }
 
-// named returns the people who have an [Attempt], sorted by ID.
-func named(v *view.View) (all []member.Member) {
+// peopleWithAttempts returns the people who have an [Attempt], sorted by ID.
+func peopleWithAttempts(v *view.View) (all []member.Member) {
 	for _, id := range record.SortIDs(slices.Collect(maps.Keys(Attempts(v)))) {
 		m, _ := v.State.People.Members.Get(id)
 		all = append(all, m)
@@ -93,9 +93,9 @@ func named(v *view.View) (all []member.Member) {
 const maxUndoneAge = 90 * view.Day
 
 func undoneTasks(v *view.View) (list view.TaskList) {
-	for _, m := range named(v) {
-		_, stands := replica.DepartureNoticeOf(&v.State.Acts, m)
-		if stands || m.Gone() || m.ID == v.Me.ID || v.Me.Status == member.StatusArchive {
+	for _, m := range peopleWithAttempts(v) {
+		_, hasNotice := replica.DepartureNoticeOf(&v.State.Acts, m)
+		if hasNotice || m.Gone() || m.ID == v.Me.ID || v.Me.Status == member.StatusArchive {
 			continue
 		}
 		attempt := Attempts(v)[m.ID]
@@ -134,9 +134,9 @@ func whyUndone(v *view.View, m member.Member, attempt Attempt) *reason.Reason {
 }
 
 func endMembershipTasks(v *view.View) (list view.TaskList) {
-	for _, m := range named(v) {
-		notice, stands := replica.DepartureNoticeOf(&v.State.Acts, m)
-		if !stands || notice.Vote != (record.ID{}) || !v.MayPropose() {
+	for _, m := range peopleWithAttempts(v) {
+		notice, hasNotice := replica.DepartureNoticeOf(&v.State.Acts, m)
+		if !hasNotice || notice.Vote != (record.ID{}) || !v.MayPropose() {
 			continue
 		}
 		end := proposal.Effect{Kind: proposal.EffectEndMembership, Member: m.ID, Name: notice.Cause}
@@ -158,7 +158,7 @@ func endMembershipTasks(v *view.View) (list view.TaskList) {
 }
 
 func returnDuesTasks(v *view.View) (list view.TaskList) {
-	for _, m := range named(v) {
+	for _, m := range peopleWithAttempts(v) {
 		charges := DuesToReturn(v, m)
 		if charges == nil || !v.MayPropose() || !v.SettlesAccounts() {
 			continue
@@ -175,9 +175,9 @@ func returnDuesTasks(v *view.View) (list view.TaskList) {
 // yet.
 func departedOrderTasks(v *view.View) (list view.TaskList) {
 	s := v.State
-	for _, m := range named(v) {
-		notice, stands := replica.DepartureNoticeOf(&s.Acts, m)
-		if (!stands && CauseOfStatus(v, m) == "") || !s.People.MayBuy(v.Me) {
+	for _, m := range peopleWithAttempts(v) {
+		notice, hasNotice := replica.DepartureNoticeOf(&s.Acts, m)
+		if (!hasNotice && CauseOfStatus(v, m) == "") || !s.People.MayBuy(v.Me) {
 			continue
 		}
 		var about record.ID
@@ -187,7 +187,7 @@ func departedOrderTasks(v *view.View) (list view.TaskList) {
 				about = cmp.Or(about, o.ID)
 			}
 		}
-		stillPlaced := stands && s.People.Departed(m) == "" && view.NotEmpty(s.Orders.StandingOf(m.ID))
+		stillPlaced := hasNotice && s.People.Departed(m) == "" && view.NotEmpty(s.Orders.StandingOf(m.ID))
 		if stillPlaced || about != (record.ID{}) {
 			list.Add(view.Task{
 				What: reason.New("task/departed-orders", m.ID), About: about, People: []record.ID{m.ID},

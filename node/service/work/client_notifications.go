@@ -40,7 +40,7 @@ func notifyOfClient(r *view.Notifier, n view.Notification, kind string, ref hist
 		b, _ := view.DecodeFields[client.DeclineBody](r.Load(ref))
 		j, _ := r.State.Clients.Jobs.Get(b.Job)
 		if v, ok := r.State.Clients.VisitOf(j, b.Date); ok && !b.Undo {
-			r.Notify(n, view.WhyYours, j.ID, newsDeclined.about(n.By, v))
+			r.Notify(n, view.WhyYours, j.ID, visitDeclined.about(n.By, v))
 		}
 	}
 }
@@ -66,7 +66,7 @@ func readCancelledBooking(r *view.Notifier, n view.Notification, act *record.Rec
 	x, _ := r.State.Sales.Sales.Get(b.Sale)
 	for i := range x.Lines {
 		if v, ok := bookedVisit(r.View, x, i); ok && slices.Contains(v.Workers, r.Me.ID) {
-			r.Notify(n, view.WhyYours, v.Job.ID, newsCancelled.about(n.By, v))
+			r.Notify(n, view.WhyYours, v.Job.ID, visitCancelled.about(n.By, v))
 		}
 	}
 }

@@ -14,6 +14,19 @@ import (
 // TaskCloseJobs asks planners what became of the booked jobs that are past and not done.
 const TaskCloseJobs view.TaskKind = "close-jobs"
 
+// CheckPlanner returns an error unless the user may plan jobs.
+func CheckPlanner(v *view.View) error {
+	if !client.MayPlan(v.State.People, v.Me) {
+		return reason.New("client/not-planner")
+	}
+	return nil
+}
+
+// FindBookedJob returns the booked job whose ID starts with typed.
+func FindBookedJob(v *view.View, typed string) (client.BookedJob, error) {
+	return view.FindRow(v.State.Clients.BookedJobs, typed, reason.New("job/none", typed))
+}
+
 // JobBookedBy returns the job that an act booked. Its ID derives from the request's, and is not the act's.
 func JobBookedBy(v *view.View, act record.ID) (job record.ID, ok bool) {
 	ref, held := v.Coop.History().Find(act)

@@ -66,7 +66,7 @@ type BookJob struct {
 }
 
 func (cmd BookJob) Records(a *command.Author) ([]command.Unsigned, error) {
-	if err := checkPlansBookings(a); err != nil {
+	if err := cmp.Or(CheckPlanner(a.View), a.State.People.Need(member.BookedServices)); err != nil {
 		return nil, err
 	}
 	read := cmd.readRequest
@@ -96,13 +96,6 @@ func (cmd BookJob) Records(a *command.Author) ([]command.Unsigned, error) {
 		return nil, err
 	}
 	return texts.before(client.KindBook, &b), nil
-}
-
-func checkPlansBookings(a *command.Author) error {
-	if !client.MayPlan(a.State.People, a.Me) {
-		return reason.New("client/not-planner")
-	}
-	return a.State.People.Need(member.BookedServices)
 }
 
 // readRequest returns the job that a customer asked for, at the price that they saw.

@@ -12,28 +12,28 @@ import (
 	"coop/node/view"
 )
 
-// visitNews has the codes of one piece of news about a visit, for a job with a client and for one without.
-type visitNews struct{ withClient, oneOff string }
+// visitCodes has the codes of one notification about a visit, for a job with a client and for one without.
+type visitCodes struct{ withClient, oneOff string }
 
 var (
-	newsExpected  = visitNews{"job/news-visit", "job/news-booked"}
-	newsTakenOff  = visitNews{"job/news-off-visit", "job/news-booked-off"}
-	newsCancelled = visitNews{"job/news-cancelled", "job/news-booked-cancelled"}
-	newsDeclined  = visitNews{"job/news-declined", "job/news-booked-declined"}
+	visitExpected  = visitCodes{"job/news-visit", "job/news-booked"}
+	visitTakenOff  = visitCodes{"job/news-off-visit", "job/news-booked-off"}
+	visitCancelled = visitCodes{"job/news-cancelled", "job/news-booked-cancelled"}
+	visitDeclined  = visitCodes{"job/news-declined", "job/news-booked-declined"}
 )
 
 // about returns the sentence for what someone did to a visit. It never names a one-off customer.
-func (news visitNews) about(by record.ID, visit client.Visit) *reason.Reason {
-	code := news.withClient
+func (codes visitCodes) about(by record.ID, visit client.Visit) *reason.Reason {
+	code := codes.withClient
 	if visit.Job.Client == (record.ID{}) {
-		code = news.oneOff
+		code = codes.oneOff
 	}
 	from, _ := VisitTimes(visit)
 	return reason.New(code, by, jobName(visit.Job), from)
 }
 
 // jobNotifier tells the user what one act means for them, together with the concurrent acts that arrived before it. The
-// news then belongs to the later record, so that it is new whichever of them wins.
+// notification then belongs to the later record, so that it is new whichever of them wins.
 type jobNotifier struct {
 	*view.Notifier
 	n     view.Notification
@@ -72,7 +72,7 @@ func notifyOfJobChange(r *view.Notifier, n view.Notification, ref history.Ref) {
 	}
 }
 
-// tellOnce adds news of what someone did, unless a later record has brought the same about that date.
+// tellOnce reports what someone did, unless a later record has brought the same about that date.
 func (x jobNotifier) tellOnce(by record.ID, date bank.Day, what *reason.Reason) {
 	key := ledger.PartyOf(x.job.ID, date, what.Code)
 	if by == x.Me.ID || x.Reported[key] {
@@ -92,11 +92,11 @@ func (x jobNotifier) tellWorker(c jobChange) {
 		c.holds(aspectCustomer, x.now)
 	switch {
 	case c.cancels(x.now) && (had || has):
-		x.tellOnce(c.by, c.date, newsCancelled.about(c.by, x.visit))
+		x.tellOnce(c.by, c.date, visitCancelled.about(c.by, x.visit))
 	case has && !x.visit.Cancelled && (changesPlan || slices.Contains(c.workers, x.Me.ID)):
-		x.tellOnce(c.by, c.date, newsExpected.about(c.by, x.visit))
+		x.tellOnce(c.by, c.date, visitExpected.about(c.by, x.visit))
 	case had && !has && c.removes(x.Me.ID):
-		x.tellOnce(c.by, c.date, newsTakenOff.about(c.by, x.visit))
+		x.tellOnce(c.by, c.date, visitTakenOff.about(c.by, x.visit))
 	}
 }
 
@@ -125,11 +125,11 @@ func (x jobNotifier) tellLoser(c, rival jobChange) {
 		x.tellOnce(rival.by, c.date, reason.New("job/news-changed", rival.by, x.job.Client))
 	case x.visit.Date == 0:
 	case rival.cancels(x.now):
-		x.tellOnce(rival.by, c.date, newsCancelled.about(rival.by, x.visit))
+		x.tellOnce(rival.by, c.date, visitCancelled.about(rival.by, x.visit))
 	case !stays:
-		x.tellOnce(rival.by, c.date, newsTakenOff.about(rival.by, x.visit))
+		x.tellOnce(rival.by, c.date, visitTakenOff.about(rival.by, x.visit))
 	case !x.visit.Cancelled: // at the rival's time
-		x.tellOnce(rival.by, c.date, newsExpected.about(rival.by, x.visit))
+		x.tellOnce(rival.by, c.date, visitExpected.about(rival.by, x.visit))
 	}
 }
 
@@ -145,7 +145,7 @@ func (x jobNotifier) tellOfDroppedVisit(c, plan jobChange, concurrent bool) {
 	}
 }
 
-// A VisitChange is the latest news for the user about a visit of theirs.
+// A VisitChange is the latest notification for the user about a visit of theirs.
 type VisitChange struct {
 	Visit client.Visit
 	By    record.ID
@@ -155,20 +155,20 @@ type VisitChange struct {
 // VisitChanges returns what the user's notifications say about visits from today on, the latest first.
 func VisitChanges(v *view.View) (all []VisitChange) {
 	for _, n := range v.RecentNotifications() {
-		is := func(news visitNews) bool { return n.What.Code == news.withClient || n.What.Code == news.oneOff }
-		if !is(newsExpected) && !is(newsTakenOff) && !is(newsCancelled) {
+		is := func(codes visitCodes) bool { return n.What.Code == codes.withClient || n.What.Code == codes.oneOff }
+		if !is(visitExpected) && !is(visitTakenOff) && !is(visitCancelled) {
 			continue
 		}
 		visit, ok := notifiedVisit(v, n)
 		same := func(c VisitChange) bool { return c.Visit.Job.ID == visit.Job.ID && c.Visit.Date == visit.Date }
 		if ok && visit.Day >= v.Today() && !slices.ContainsFunc(all, same) {
-			all = append(all, VisitChange{Visit: current(v, visit), By: n.By, Taken: !is(newsExpected)})
+			all = append(all, VisitChange{Visit: current(v, visit), By: n.By, Taken: !is(visitExpected)})
 		}
 	}
 	return all
 }
 
-// notifiedVisit returns the visit that a notification with one of the [visitNews] is about.
+// notifiedVisit returns the visit that a notification with one of the [visitCodes] is about.
 func notifiedVisit(v *view.View, n view.Notification) (client.Visit, bool) {
 	j, _ := v.State.Clients.Jobs.Get(n.About)
 	date := j.PlanOn(0).First

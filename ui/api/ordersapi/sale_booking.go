@@ -11,6 +11,7 @@ import (
 	"coop/crdt/rules/client"
 	"coop/crdt/text"
 	"coop/node/service/sales"
+	"coop/node/service/work"
 	"coop/node/view"
 	"coop/ui/api"
 )
@@ -161,7 +162,7 @@ func noteCustomerTold(ctx context.Context, s *api.Server, q api.IDRequest) (api.
 	var r view.CustomerRequest
 	var stage sales.JobStage
 	err := withPresenter(ctx, s, func(pr *api.Presenter) error {
-		job, err := view.FindRow(pr.State.Clients.BookedJobs, q.ID, reason.New("job/none", q.ID))
+		job, err := work.FindBookedJob(pr.View, q.ID)
 		if err := cmp.Or(checkPlanner(pr), err); err != nil {
 			return err
 		}

@@ -6,7 +6,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node/service/billing"
-	"coop/node/view"
+	"coop/node/service/work"
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
 	"coop/ui/web/internal/kit"
@@ -36,7 +36,7 @@ type jobBillPage struct {
 
 func showJobBill(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	id := r.PathValue("id")
-	job, err := view.FindRow(pr.State.Clients.BookedJobs, id, reason.New("job/none", id))
+	job, err := work.FindBookedJob(pr.View, id)
 	if err != nil {
 		return out, err
 	}

@@ -6,9 +6,7 @@ import (
 	"net/url"
 	"strings"
 
-	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/client"
 	"coop/crdt/rules/member"
 	"coop/node/command"
 	"coop/node/service/work"
@@ -37,14 +35,6 @@ func clientOptions(pr *api.Presenter, chosen *api.Item) (all []api.Who) {
 		}
 	}
 	return all
-}
-
-// checkPlanner keeps people from filling in a form that would be refused.
-func checkPlanner(pr *api.Presenter) error {
-	if client.MayPlan(pr.State.People, pr.Me) {
-		return nil
-	}
-	return reason.New("client/not-planner")
 }
 
 // clientsPage lists the clients, and the listings that are or can become the co-op's own offers.
@@ -106,7 +96,8 @@ func showClientForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 			d.Name += string([]rune(word)[:1]) + "."
 		}
 	}
-	return kit.Page{Template: "client-form", Title: "New client", Data: d, Style: "hours"}, checkPlanner(pr)
+	page := kit.Page{Template: "client-form", Title: "New client", Data: d, Style: "hours"}
+	return page, work.CheckPlanner(pr.View)
 }
 
 func saveClient(r *kit.Request) (string, error) {

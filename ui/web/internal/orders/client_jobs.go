@@ -121,7 +121,7 @@ func (f orderHelpers) Weekdays(names []string) template.HTML {
 
 func showNewJob(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	d := jobPage{New: true, Clients: clientOptions(pr, nil), Options: workerOptions(pr, nil), Sale: r.Query("booking")}
-	err := checkPlanner(pr)
+	err := work.CheckPlanner(pr.View)
 	var booked work.BookingToPlan
 	if err == nil && d.Sale != "" {
 		booked, err = work.FindBooking(pr.View, d.Sale)

@@ -23,7 +23,7 @@ type bookingPage struct {
 
 // showWaitingBooking leads to the job instead, once the booking has become one.
 func showWaitingBooking(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
-	if err := checkPlanner(pr); err != nil {
+	if err := work.CheckPlanner(pr.View); err != nil {
 		return kit.Page{}, err
 	}
 	id, _ := record.ParseID(r.PathValue("id")) // nothing has the zero ID
@@ -120,7 +120,7 @@ func showNewBooking(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if len(d.Services) == 0 {
 		return kit.Page{Redirect: "/jobs/new"}, nil
 	}
-	return kit.Page{Template: "job-book", Title: "New job", Data: d, Style: "hours"}, checkPlanner(pr)
+	return kit.Page{Template: "job-book", Title: "New job", Data: d, Style: "hours"}, work.CheckPlanner(pr.View)
 }
 
 func bookJob(r *kit.Request) (string, error) {

@@ -67,7 +67,7 @@ func showServiceForm(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	if !pr.State.People.Has(member.BookedServices) {
 		return kit.Page{Redirect: servicesPath}, nil
 	}
-	if err := checkPlanner(pr); err != nil {
+	if err := work.CheckPlanner(pr.View); err != nil {
 		return kit.Page{}, err
 	}
 	if r.PathValue("id") == "" {
