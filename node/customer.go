@@ -70,7 +70,7 @@ func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 			next, idleUntil = time.Time{}, time.Time{}
 			continue
 		}
-		if !time.Now().After(next) && !n.Customers.HasNews(s, n.cfg.Now()) {
+		if !time.Now().After(next) && !n.Customers.HasDueMessage(s, n.cfg.Now()) {
 			continue
 		}
 		idle := len(n.Customers.All()) == 0 && !sellsToPublic(s, n.cfg.DataDir.Device().Public())

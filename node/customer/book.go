@@ -15,7 +15,6 @@ import (
 	"coop/crdt/text"
 	"coop/node/files"
 	"coop/node/seal"
-	"coop/node/service/sales"
 	"coop/node/view"
 )
 
@@ -256,8 +255,7 @@ func (b *Book) Exchange(
 // isAccepted reports whether a request has a sale or a job.
 func isAccepted(s *coop.State, request record.ID) bool {
 	_, sold := s.Sales.BySource(request)
-	_, booked := sales.JobOf(&s.Acts, request)
-	return sold || booked
+	return sold || hasJob(s, request)
 }
 
 func (b *Book) offered() (ids []record.ID) {

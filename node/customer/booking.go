@@ -35,13 +35,18 @@ func cleanBooking(b *view.Booking) *view.Booking {
 	return &clean
 }
 
+// hasJob reports whether a booking has been accepted, even if that is not committed yet.
+func hasJob(s *coop.State, request record.ID) bool {
+	_, accepted := sales.JobOf(&s.Acts, request)
+	return accepted
+}
+
 // isJobOver reports whether the details of a booking's customer are no longer needed. The second result is false if it
 // has no job.
 func isJobOver(s *coop.State, request record.ID, now time.Time) (over, accepted bool) {
 	job, committed := sales.JobOf(s.Committed, request)
 	if !committed {
-		_, accepted = sales.JobOf(&s.Acts, request)
-		return false, accepted
+		return false, hasJob(s, request)
 	}
 	end, ends := s.Committed.CustomerEnd(job)
 	return ends && !now.Before(end), true
@@ -57,7 +62,7 @@ func (b *Book) Decline(id record.ID, reply view.Reply, reason string) error {
 	})
 }
 
-// NoteTold records that the user has told a booking's customer of a stage of their job, so that no email need do so.
+// NoteTold records that the user has told a booking's customer of a stage of their job, so that no email is needed.
 func (b *Book) NoteTold(id record.ID, stage string) error {
 	return b.change(id, func(e *entry) {
 		e.setJobReply(view.Reply{State: view.ReplyManual, Stage: stage})
@@ -78,7 +83,7 @@ func (e *entry) setJobReply(reply view.Reply) {
 
 // refusalLetter returns the letter for the pending refusal of a booking, or of a request to cancel one.
 func (b *Book) refusalLetter(s *coop.State, r view.CustomerRequest) *Letter {
-	if _, accepted := sales.JobOf(&s.Acts, r.ID); accepted { // by another planner
+	if hasJob(s, r.ID) { // another planner has accepted it
 		return &Letter{ID: r.ID}
 	}
 	b.mu.Lock()
@@ -90,12 +95,12 @@ func (b *Book) refusalLetter(s *coop.State, r view.CustomerRequest) *Letter {
 	}
 }
 
-// HasNews reports whether there is something that a customer should be told now.
-func (b *Book) HasNews(s *coop.State, now time.Time) bool {
+// HasDueMessage reports whether there is something that a customer should be told now.
+func (b *Book) HasDueMessage(s *coop.State, now time.Time) bool {
 	return b.NextLetter(s) != nil || b.nextJobUpdate(s, now) != nil
 }
 
-// nextJobUpdate returns a stage of a committed job that the host has yet to hear of, or nil. Repeated attempts come
+// nextJobUpdate returns a stage of a committed job that the host has not been told, or nil. Repeated attempts come
 // last and take turns, so that they delay no other email.
 func (b *Book) nextJobUpdate(s *coop.State, now time.Time) (next *Update) {
 	b.mu.Lock()
@@ -183,8 +188,8 @@ func (e Envelope) isBooking() bool { return e.Seller == sales.Planners }
 // isRefused reports whether a planner declined the request in e, or nobody answered it in time.
 func (e Envelope) isRefused() bool { return e.Declined || e.Lapsed }
 
-// isEnded reports whether the last thing that a booking's customer learned is that it is off. A planner may have
-// accepted it offline all the same. The customer may have booked elsewhere, so that job needs a planner's decision.
+// isEnded reports whether the last thing that a booking's customer learned is that it is off. A planner may still
+// have accepted it offline. The customer may have booked elsewhere, so that job needs a planner's decision.
 func (e Envelope) isEnded() bool { return e.Told == "" && (e.isRefused() || (e.Withdrawn && !e.Kept)) }
 
 // find returns the envelope of a request, or zero.

@@ -186,7 +186,7 @@ func (s *sharing) open(v *view.View, t sealed.Text, author member.Member) {
 	if !mine && !s.mayRevise(v, author, c) {
 		c.Revision = unvouched
 	}
-	mayAdd := by == author.ID || (sale.MaySell(people, author) && !hasJob(v, c.ID))
+	mayAdd := by == author.ID || (sale.MaySell(people, author) && !hasJob(v.State, c.ID))
 	nameless, stale := c.Customer == view.Customer{}, err != nil || isExpired(v.State, c.CustomerRequest, v.Now)
 	switch {
 	case stale && mine:
@@ -205,17 +205,12 @@ func (s *sharing) mayRevise(v *view.View, author member.Member, c sharedRequest)
 	people := v.State.People
 	x, sold := v.State.Sales.BySource(c.ID)
 	e, known := s.entries[c.ID]
-	isBooking := c.Booking != nil || e.Booking != nil || hasJob(v, c.ID)
+	isBooking := c.Booking != nil || e.Booking != nil || hasJob(v.State, c.ID)
 	isOrder := c.Booking == nil || sold || (known && e.Booking == nil)
 	if isOrder && (!people.MayBuy(author) || x.Own) {
 		return false
 	}
 	return !isBooking || client.MayPlan(people, author)
-}
-
-func hasJob(v *view.View, request record.ID) bool {
-	_, accepted := sales.JobOf(&v.State.Acts, request)
-	return accepted
 }
 
 // acceptedBy returns the member who made a request into a sale or a job, if anyone has.

@@ -22,7 +22,7 @@ type Update struct {
 	Receipt  string    `json:"receipt"`         // its key
 	First    bool      `json:"first,omitempty"` // whether it replaces the confirmation
 
-	ByHand bool   `json:"by_hand,omitempty"` // whether a planner has told the customer of a job, so that no email need
+	ByHand bool   `json:"by_hand,omitempty"` // whether a planner has told the customer, so that no email is sent
 	Was    string `json:"-"`                 // the stage of a job that its customer knows; the host sets it
 }
 

@@ -252,7 +252,7 @@ func TestFailedEmailIsRepeatedWithoutDelayingOthers(t *testing.T) {
 	h.sign(h.bo, work.BookJob{Request: b.id.String(), Workers: []string{"Bo"}})
 	h.exchange(h.bo.House)
 	state := h.bo.See().State
-	if h.bo.Customers.HasNews(state, h.bo.Now()) || !h.bo.Customers.HasNews(state, h.bo.Now().Add(time.Hour)) {
+	if h.bo.Customers.HasDueMessage(state, h.bo.Now()) || !h.bo.Customers.HasDueMessage(state, h.bo.Now().Add(time.Hour)) {
 		t.Error("the email is repeated at once, or never")
 	}
 

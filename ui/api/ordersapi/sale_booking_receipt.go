@@ -29,7 +29,7 @@ type (
 		Title, Period string
 		Addresses     []string // only until it is accepted, because the host cannot read a planner's corrections
 		Steps         []JobStep
-		Heading       string   // how it stands, or what to pay
+		Heading       string   // its status, or what to pay
 		Notes         []string // sentences that explain the heading
 		Transfer      []Fact   // how to pay, while something is due
 		Invoice       *PublicInvoice
@@ -279,7 +279,7 @@ func (w replyWriter) publicInvoice(in booksapi.ClientInvoice) *PublicInvoice {
 	return out
 }
 
-// jobLetter words the email that tells a customer how their job stands, and what has changed since an earlier stage.
+// jobLetter words the email that tells a customer the status of their job, and what has changed since an earlier stage.
 // Like any reply, it repeats nothing that the customer typed.
 func (w replyWriter) jobLetter(job client.BookedJob, earlier string) (subject, body string) {
 	var r PublicReceipt
@@ -322,13 +322,8 @@ func (w replyWriter) jobOpening(stage sales.JobStage, earlier string) string {
 	return l.Say("The price of your booking has changed.")
 }
 
-// bookingLetter ends some paragraphs with the customer's link and the co-op's name.
+// bookingLetter returns the email about a booking that has these paragraphs.
 func (w replyWriter) bookingLetter(paragraphs ...string) (subject, body string) {
-	front, _ := w.State.Sales.Storefront()
-	shop := cmp.Or(front.Details.Name, w.State.People.Name)
-	if link := w.link(); link != "" {
-		paragraphs = append(paragraphs, w.Language.Say("See your booking:")+"\n"+link)
-	}
-	paragraphs = append(paragraphs, strings.TrimSpace(shop+"\n"+front.Details.Contact))
-	return w.Language.Say("Your booking with {0}", shop), strings.Join(nonEmpty(paragraphs...), "\n\n") + "\n"
+	l := w.Language
+	return l.Say("Your booking with {0}", w.shopName()), w.letterBody(paragraphs, l.Say("See your booking:"))
 }

@@ -57,7 +57,6 @@ func (w replyWriter) openingFor(x sale.Sale) *reason.Reason {
 
 func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) view.Reply {
 	front, _ := w.State.Sales.Storefront()
-	shop := cmp.Or(front.Details.Name, w.State.People.Name)
 	parts := []string{w.say(opening) + "."}
 	var receipt PublicReceipt
 	switch w.addSale(&receipt, x, w.request.Items); x.Status {
@@ -78,15 +77,28 @@ func (w replyWriter) reply(x sale.Sale, opening *reason.Reason) view.Reply {
 		}
 		parts = append(parts, w.goods(x, receipt), receipt.Payment, front.Details.Pickup)
 	}
-	if link := w.link(); link != "" {
-		parts = append(parts, w.say(reason.New("reply/link"))+":\n"+link)
-	}
-	parts = slices.DeleteFunc(append(parts, shop+"\n"+front.Details.Contact), func(s string) bool { return s == "" })
 	return view.Reply{
 		State: view.ReplyPending, Declined: x.Status == "", Amount: x.Amount,
 		Stage:   sales.NewOutlook(&w.State.Acts).Stage(x.Source),
-		Subject: w.say(reason.New("reply/subject", shop)), Body: strings.TrimSpace(strings.Join(parts, "\n\n")) + "\n",
+		Subject: w.say(reason.New("reply/subject", w.shopName())),
+		Body:    w.letterBody(parts, w.say(reason.New("reply/link"))+":"),
 	}
+}
+
+// shopName returns the name under which customers know the co-op.
+func (w replyWriter) shopName() string {
+	front, _ := w.State.Sales.Storefront()
+	return cmp.Or(front.Details.Name, w.State.People.Name)
+}
+
+// letterBody ends some paragraphs with the customer's link and the co-op's signature. It skips empty ones.
+func (w replyWriter) letterBody(paragraphs []string, linkLabel string) string {
+	if link := w.link(); link != "" {
+		paragraphs = append(paragraphs, linkLabel+"\n"+link)
+	}
+	front, _ := w.State.Sales.Storefront()
+	paragraphs = append(paragraphs, w.shopName()+"\n"+front.Details.Contact)
+	return strings.TrimSpace(strings.Join(nonEmpty(paragraphs...), "\n\n")) + "\n"
 }
 
 // link returns the address of the customer's receipt, or "".
