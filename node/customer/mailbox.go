@@ -209,7 +209,9 @@ func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) 
 		in.Update = nil
 		if in.Letter != nil && in.Letter.ID == u.ID && m.word != nil {
 			if l, current := m.word(*u); current {
-				l.Stage, in.Letter, out.Updated = u.Stage, &l, updateEmailed
+				l.Stage = u.Stage
+				in.Letter = &l
+				out.Updated = updateEmailed
 			}
 		}
 	}

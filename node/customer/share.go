@@ -45,7 +45,10 @@ type sharedRequest struct {
 // pack returns the text of a copy of e. It is compressed, so that an order of fifty lines fits a document.
 func (e entry) pack() string {
 	c := sharedRequest{e.CustomerRequest, e.Revision, e.Purged}
-	if c.Reply, c.Readers, c.Items = (view.Reply{}), nil, slices.Clone(e.Items); e.Reply.Declined {
+	c.Reply = view.Reply{}
+	c.Readers = nil
+	c.Items = slices.Clone(e.Items)
+	if e.Reply.Declined {
 		c.CustomerRequest = anonymous(e.CustomerRequest)
 	}
 	for i, item := range c.Items {
@@ -64,7 +67,10 @@ func unpack(text string) (c sharedRequest, err error) {
 	plain := flate.NewReader(base64.NewDecoder(base64.RawStdEncoding, strings.NewReader(text)))
 	err = json.NewDecoder(io.LimitReader(plain, maxCopyBytes)).Decode(&c)
 	c.Booking = cleanBooking(c.Booking)
-	if c.Customer, c.Reply, c.Unreadable = Clean(c.Customer), (view.Reply{}), false; c.Customer == (view.Customer{}) {
+	c.Customer = Clean(c.Customer)
+	c.Reply = view.Reply{}
+	c.Unreadable = false
+	if c.Customer == (view.Customer{}) {
 		c.CustomerRequest = anonymous(c.CustomerRequest)
 	}
 	return c, err

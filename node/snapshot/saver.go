@@ -102,7 +102,9 @@ func (s *Saver) restore(stored coop.Stored) (covers int, err error) {
 	stored.FoldPages = f.fold.Pages()
 	stored.Owner = f
 	if covers, err = s.Coop.Restore(stored); err == nil {
-		s.covers, s.mapped, s.current, f = covers, covers, f, s.current
+		s.covers = covers
+		s.mapped = covers
+		s.current, f = f, s.current
 		s.counted, s.acts = s.Coop.History().Len(), 0
 	}
 	if f != nil {

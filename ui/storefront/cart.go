@@ -95,7 +95,10 @@ func (c cart) fill(lines []line) []line {
 	lines = slices.Clone(lines)
 	for i, l := range lines {
 		if v, key := url.Values(c), l.CartKey; v.Has("q-"+key) && l.Service == nil {
-			l.Quantity, l.From, l.Until, l.InCart = v.Get("q-"+key), v.Get("from-"+key), v.Get("until-"+key), true
+			l.Quantity = v.Get("q-" + key)
+			l.From = v.Get("from-" + key)
+			l.Until = v.Get("until-" + key)
+			l.InCart = true
 			lines[i] = l
 		}
 	}
@@ -151,6 +154,8 @@ func (s *Site) sum(items []view.SaleItem) (b bill) {
 	for _, unit := range slices.Sorted(maps.Keys(totals)) {
 		parts = append(parts, s.money(totals[unit], sample[unit]))
 	}
-	b.Lines, b.Total, b.Digest = len(items), strings.Join(parts, " + "), shortHash(fmt.Sprintln(agreed...))
+	b.Lines = len(items)
+	b.Total = strings.Join(parts, " + ")
+	b.Digest = shortHash(fmt.Sprintln(agreed...))
 	return b
 }

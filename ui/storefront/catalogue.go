@@ -36,7 +36,9 @@ func (s *Site) addProducts(photos Photos) {
 	var all []line
 	for _, public := range s.content.Products {
 		p := s.newProduct(public, photos)
-		s.products[p.Key], s.products[p.CartKey], all = p, p, append(all, line{product: p})
+		s.products[p.Key] = p
+		s.products[p.CartKey] = p
+		all = append(all, line{product: p})
 	}
 	s.days, all = s.pickupDays(roundsOf(all)), joinSizes(all)
 	for _, l := range all {
@@ -170,7 +172,9 @@ func joinSizes(lines []line) (sorted []line) {
 			f, title = &family{}, l.Title
 			families = append(families, f)
 		}
-		f.Title, f.Sizes, l.Family = title, append(f.Sizes, l.product), f
+		f.Title = title
+		f.Sizes = append(f.Sizes, l.product)
+		l.Family = f
 		if l.Ordered {
 			byKey[k] = f
 		}

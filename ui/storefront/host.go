@@ -88,7 +88,9 @@ func (s *Site) serveCart(w http.ResponseWriter, r *http.Request, c cart, form ur
 		form[name] = typed
 	}
 	request, p := s.readValues(form, time.Now())
-	p.Title, p.Form.Name.Problem, p.Form.Contact.Problem = s.language.Say("Your cart"), "", ""
+	p.Title = s.language.Say("Your cart")
+	p.Form.Name.Problem = ""
+	p.Form.Contact.Problem = ""
 	p.Form.Problem = cmp.Or(problem, p.Notice)
 	for n, l := range p.Lines {
 		if l.From == "" { // a service that was just added

@@ -53,9 +53,13 @@ func lostPaymentTasks(kind view.TaskKind) func(*view.View) view.TaskList {
 		for _, l := range peers.RecentlyLost(v) {
 			p, pays := l.Payment()
 			sum := reason.Amount{N: p.Amount, Unit: p.Unit}
-			mine, other, what := p.From == v.Me.ID && l.By == v.Me.ID, p.To, reason.New("task/pay-again", p.To, sum)
+			mine := p.From == v.Me.ID && l.By == v.Me.ID
+			other := p.To
+			what := reason.New("task/pay-again", p.To, sum)
 			if kind == TaskRequestAgain {
-				mine, other, what = p.To == v.Me.ID, p.From, reason.New("task/request-again", p.From, sum)
+				mine = p.To == v.Me.ID
+				other = p.From
+				what = reason.New("task/request-again", p.From, sum)
 			}
 			if _, known := v.State.People.Unit(p.Unit); pays && known && mine && !isPaidAgain(v, l, p, matched) {
 				list.Add(view.Task{

@@ -216,7 +216,9 @@ func auditBooks(pr *api.Presenter, out *Audited) {
 	lines, _ := api.Whole(booksapi.BudgetsRequest{}, func(q booksapi.BudgetsRequest) (booksapi.BudgetsResponse, error) {
 		return booksapi.ListBudgets(pr, q)
 	})
-	out.Accounts, out.Budgets, out.Payments = &all, lines.Budgets, allPayments(pr)
+	out.Accounts = &all
+	out.Budgets = lines.Budgets
+	out.Payments = allPayments(pr)
 }
 
 func audit(pr *api.Presenter, about string) (out Audited, err error) {
@@ -239,7 +241,9 @@ func audit(pr *api.Presenter, about string) (out Audited, err error) {
 		return Audited{}, reason.New("evidence/no-decision")
 	}
 	shown := decideapi.FullProposal(pr, p)
-	out.Proposal, out.Entitled, out.Secret = &shown, pr.Whos(p.Voters), decideapi.AuditSecret(pr, p.ID)
+	out.Proposal = &shown
+	out.Entitled = pr.Whos(p.Voters)
+	out.Secret = decideapi.AuditSecret(pr, p.ID)
 	byName := words.Order()
 	slices.SortStableFunc(out.Entitled, func(a, b api.Who) int { return byName(a.Name, b.Name) })
 	return out, nil

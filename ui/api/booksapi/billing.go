@@ -359,8 +359,9 @@ func PresentPaymentReminder(pr *api.Presenter, typed string) (out PaymentReminde
 	if sum == 0 {
 		return out, reason.New("billing/not-overdue", in.Supplier)
 	}
-	out.Total, out.Unit, out.PayTo = pr.FormatAmount(sum, in.Unit), in.Unit,
-		payTo(pr, record.ID{}, in.Unit, sum, out.Reference)
+	out.Total = pr.FormatAmount(sum, in.Unit)
+	out.Unit = in.Unit
+	out.PayTo = payTo(pr, record.ID{}, in.Unit, sum, out.Reference)
 	return out, nil
 }
 

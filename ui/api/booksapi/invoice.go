@@ -159,7 +159,9 @@ func presentInvoice(pr *api.Presenter, in invoice.Invoice) Invoice {
 		By: pr.Who(in.By), Payment: invoiceSettlement(pr, in),
 	}
 	if in.IsDirect() {
-		out.Issued, out.Fund, out.Goods = in.Direct.Issued, new(pr.Who(in.Direct.Fund)), pr.FormatAmount(0, in.Unit)
+		out.Issued = in.Direct.Issued
+		out.Fund = new(pr.Who(in.Direct.Fund))
+		out.Goods = pr.FormatAmount(0, in.Unit)
 		out.Orders = []InvoicePart{}
 		out.Unapproved = !in.Withdrawn && pr.State.Allowances.Held(in.ID, in.Supplier) > 0
 	}
@@ -316,7 +318,9 @@ func previewInvoice(pr *api.Presenter, cmd orders.EnterInvoice) (InvoiceResponse
 		return InvoiceResponse{}, err
 	}
 	out := wholeInvoice(pr, trial, cmp.Or(b.Invoice, id))
-	out.ID, out.Version, out.Time = b.Invoice, b.Replaces, pr.Now.UTC()
+	out.ID = b.Invoice
+	out.Version = b.Replaces
+	out.Time = pr.Now.UTC()
 	out.Attached = previewAttached(pr, cmd.Attached, b.Document)
 	return out, nil
 }

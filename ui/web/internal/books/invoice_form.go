@@ -167,7 +167,9 @@ func (f *invoiceForm) fillParty(pr *api.Presenter, r *kit.Request) error {
 		return err
 	}
 	funds, err := booksapi.FundsRoute.Answer(pr, api.Nothing{})
-	f.Parties, f.Funds, f.Categories = ownersOfKind(pr, ledger.OwnerSupplier), funds.Funds, booksapi.Categories(pr)
+	f.Parties = ownersOfKind(pr, ledger.OwnerSupplier)
+	f.Funds = funds.Funds
+	f.Categories = booksapi.Categories(pr)
 	f.HasTax, f.MayBuy = len(taxRateOptions(r.Translator, f.Categories)) > 0, pr.State.People.MayBuy(pr.Me)
 	for _, id := range r.PostForm[offeredField] {
 		if o, err := orders.FindOrder(pr.State, id); err == nil && len(f.Orders) < invoice.MaxOrders {

@@ -189,7 +189,9 @@ func (d *supplyDayPage) addMargin(pr *api.Presenter, list []order.Order) {
 	included := map[record.ID]bool{}
 	for i, o := range list {
 		s := orders.SummarizeOrder(&pr.State.Acts, o)
-		sales, cost, included[o.ID] = sales+s.Members, cost+s.Supplier, true
+		sales += s.Members
+		cost += s.Supplier
+		included[o.ID] = true
 		owed -= s.Owed
 		d.Orders[i].Cost, d.Orders[i].NeedsInvoice = d.format(pr, s.Supplier),
 			!s.Invoiced && s.Estimate > 0 && o.Supplier != record.ID{}
@@ -210,7 +212,9 @@ func (d *supplyDayPage) addMargin(pr *api.Presenter, list []order.Order) {
 			}
 		}
 	}
-	d.Sales, d.Cost, d.Margin = d.format(pr, sales), d.format(pr, cost), d.format(pr, sales-cost)
+	d.Sales = d.format(pr, sales)
+	d.Cost = d.format(pr, cost)
+	d.Margin = d.format(pr, sales-cost)
 	d.StillOwed = d.format(pr, owed)
 }
 
