@@ -24,7 +24,7 @@ const (
 	// MinFreeBytes is the space that an automatic backup leaves on its disk.
 	MinFreeBytes = 256 << 20
 
-	spaceCheckBytes = 1 << 20 // how much is written between two looks at the free space
+	spaceCheckBytes = 1 << 20 // how much is written between two checks of the free space
 	maxPathBytes    = 32 << 10
 )
 

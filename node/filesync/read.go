@@ -34,7 +34,7 @@ type Came struct {
 
 	JoinRequest []byte // the file's join request, or nil; a preview leaves it out
 
-	// Answer is what the file says of the vote on this device's join request, or nil. Such a file is not encrypted for
+	// Answer is the status of the vote on this device's join request, or nil. Such a file is not encrypted for
 	// this device, as Why says.
 	Answer *reason.Reason
 

@@ -52,7 +52,7 @@ func FindCandidate(s *coop.State, typed string) (record.ID, error) {
 	return id, reason.New("card/several", typed, len(devices), devices)
 }
 
-// AdmissionVote returns the proposal that tells how a person's admission stands: one that is open, or else the last one
+// AdmissionVote returns the proposal that has the status of a person's admission: an open one, or else the last one
 // that was opened. It returns false if none has named them.
 func (v *View) AdmissionVote(person record.ID) (proposal.Proposal, bool) {
 	return v.State.Proposals.Proposals.Get(v.admissionVotes()[person].current)

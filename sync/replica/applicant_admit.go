@@ -11,7 +11,7 @@ import (
 // admissions is the state for admitting the applicants whom the members have chosen.
 type admissions struct {
 	index     admissionIndex
-	checked   uint64 // [coop.Coop.Changed] when admitChosen last looked
+	checked   uint64 // [coop.Coop.Changed] when admitChosen last ran
 	importing bool   // whether a sync file has brought records and has not ended
 }
 

@@ -19,7 +19,7 @@ func (p page) JobPart(r ordersapi.PublicReceipt) jobPart { return jobPart{r, p.F
 // IsOneJob reports whether the only receipt of p is that of a booked service.
 func (p page) IsOneJob() bool { return len(p.Receipts) == 1 && p.HasJobs() }
 
-// HasJobs reports whether any receipt of p is.
+// HasJobs reports whether any receipt of p is for a booked service.
 func (p page) HasJobs() bool {
 	return slices.ContainsFunc(p.Receipts, func(r ordersapi.PublicReceipt) bool { return r.Job != nil })
 }

@@ -251,7 +251,7 @@ func (s *Site) takeBookings(r Request, p page) Request {
 	return r
 }
 
-// changedPrice says that a service costs something else than its form showed, or returns "".
+// changedPrice says that a service no longer has the price that its form showed, or returns "".
 func (s *Site) changedPrice(lines []line, values url.Values) string {
 	for _, l := range lines {
 		if seen := values.Get("price-" + l.CartKey); seen != "" && seen != l.Price {
@@ -267,7 +267,7 @@ func (p page) HasServices() bool {
 	return slices.ContainsFunc(p.Lines, func(l line) bool { return l.Service != nil })
 }
 
-// HasGoods reports whether anything else is.
+// HasGoods reports whether any line of p is not a service.
 func (p page) HasGoods() bool {
 	return slices.ContainsFunc(p.Lines, func(l line) bool { return l.Service == nil })
 }

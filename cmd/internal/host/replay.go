@@ -32,7 +32,7 @@ func Replay(records int, work func()) {
 // openNode is like [node.Open], but is faster if the node has to apply all its records again.
 func openNode(cfg node.Config) (n *node.Node, err error) {
 	records := cfg.Store.Count()
-	if records < minReplayed {
+	if records < minReplayed { // Replay would change nothing, so there is no reason to wait for the records
 		return node.Open(cfg)
 	}
 	Replay(records, func() {

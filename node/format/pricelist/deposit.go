@@ -27,7 +27,7 @@ const (
 	leastCaseDeposit = 100
 )
 
-// A pricedRow is what a row says about the price beside its deposit.
+// A pricedRow has the fields of a row that describe the price next to its deposit.
 type pricedRow struct {
 	basis string // what the listed price buys
 	each  int64  // the price of a piece or a kilogram

@@ -93,7 +93,7 @@ func describeLinePurchase(v *view.View, k bank.Key) Purchase {
 	return out
 }
 
-// IsSpending reports whether a line with this counter-account and purpose is a cost or a refund by itself. One that
+// IsSpending reports whether a line with this counter-account and purpose is itself a cost or a refund. One that
 // only settles a supplier's account is not: its invoice is.
 func IsSpending(v *view.View, k bank.Key, other record.ID, p bank.Purpose) bool {
 	return k.N != 0 && !p.ForSale() && (v.State.Ledger.IsFund(v.State.People, other) || len(p.Split) > 0)

@@ -21,7 +21,7 @@ const (
 	SupportVote    Support = "vote"    // the user votes yes, and starts the vote if there is none
 )
 
-// Approval is what [Approve] would do with a join request.
+// Approval describes what [Approve] would do with a join request.
 type Approval struct {
 	Admits  bool // whether it authorizes the device, which then gets all records
 	Support Support
@@ -83,7 +83,7 @@ func joinsWithoutVote(people *member.State, c member.JoinRequest) bool {
 		people.Awaited.Has(c.Member())
 }
 
-// Announce says what approving c would do, and how a vote on it stands.
+// Announce says what approving c would do, and the status of any vote on it.
 func (a Approval) Announce(v *view.View, c member.JoinRequest) *reason.Reason {
 	people := v.State.People
 	listed, _ := people.Awaited.Get(c.Member())
@@ -119,7 +119,7 @@ func (a Approval) MakesGuest(v *view.View, c member.JoinRequest) bool {
 }
 
 // DescribeApproval says what has become of the applicant whose request was approved with the given records. It returns
-// nil if they are no approval.
+// nil if they are not an approval.
 func DescribeApproval(v *view.View, ids []record.ID) *reason.Reason {
 	ref, held := v.Coop.History().Find(ids[0])
 	if !held {

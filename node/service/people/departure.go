@@ -41,7 +41,7 @@ func DayOfChange(s *coop.State, c member.Change, before bank.Day) bank.Day {
 	return cmp.Or(before, opened)
 }
 
-// DayOfDeparture returns the day from which a vote has recorded m's death or resignation, or 0 if none stands.
+// DayOfDeparture returns the day from which a vote has recorded m's death or resignation, or 0 if there is none.
 func DayOfDeparture(s *coop.State, m member.Member) (day bank.Day) {
 	if !s.People.HasLeft(m) {
 		return 0

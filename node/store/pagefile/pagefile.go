@@ -1,5 +1,5 @@
-// Package pagefile stands in for mapped files where there are none. It keeps the bulks of caches in files that are
-// written once, and reads them in pages, of which it holds a fixed number in memory.
+// Package pagefile replaces memory-mapped files in a browser. It stores the bulk of a cache, which is its large lists
+// and tables, in a file that is written once. It reads that file in pages, and holds a fixed number of them in memory.
 //
 // A file is opened by its ticket, which has its name, the checksums of its pages, and the random key under which they
 // are encrypted. Erasing the ticket therefore erases the file, even while a running node still reads it.

@@ -19,7 +19,7 @@ const (
 	maxUnpaidChoices = 60 // in one field that says what an entry is for
 	maxNamedChoices  = 40 // a co-op with more accounts types their names instead
 
-	accountPrefix = "to:" // starts the values of that field that are no category
+	accountPrefix = "to:" // starts a value of that field that names an account
 )
 
 // purposeChoice is the data of the one field that assigns an entry to something unpaid, a category or an account.
@@ -51,7 +51,7 @@ func splitPurpose(value string) (category, account string) {
 }
 
 // payableBy returns what an entry can pay. If its amount is known, those with that amount come first, and those in the
-// other direction are left out. The jobs of a customer whom the texts name come before all, because many cost the same.
+// other direction are left out. The jobs of a customer whom the texts name come first of all, as many have one price.
 func payableBy(all []booksapi.Unpaid, account api.Who, unit, amount string, texts []string) []booksapi.Unpaid {
 	options := slices.DeleteFunc(slices.Clone(all), func(u booksapi.Unpaid) bool {
 		opposite := amount != "" && strings.HasPrefix(amount, "-") != strings.HasPrefix(u.Due, "-")
@@ -90,7 +90,7 @@ func namedCustomers(all []booksapi.Unpaid, texts []string) map[record.ID]bool {
 	return named
 }
 
-// postedOther returns the counter-account that a form names, by what is unpaid, a typed name or ticked debts.
+// postedOther returns the counter-account that a form names as an unpaid item, a typed name or ticked debts.
 func postedOther(r *kit.Request) string {
 	category, account := splitPurpose(r.Typed("category"))
 	other := cmp.Or(account, r.Typed("pays"), r.Typed("other"), strings.Join(r.PostForm["debt"], ","))
@@ -100,7 +100,7 @@ func postedOther(r *kit.Request) string {
 	return other
 }
 
-// isMembersMoney reports whether an account is a member's or one of pay, whose entries have no category.
+// isMembersMoney reports whether an account belongs to a member or holds pay. Its entries have no category.
 func isMembersMoney(pr *api.Presenter, account api.Who) bool {
 	return pr.State.People.Members.Has(account.ID) || pr.State.Ledger.KindOf(account.ID) == ledger.OwnerPay
 }
