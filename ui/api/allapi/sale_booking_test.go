@@ -252,7 +252,8 @@ func TestFailedEmailIsRepeatedWithoutDelayingOthers(t *testing.T) {
 	h.sign(h.bo, work.BookJob{Request: b.id.String(), Workers: []string{"Bo"}})
 	h.exchange(h.bo.House)
 	state := h.bo.See().State
-	if h.bo.Customers.HasDueMessage(state, h.bo.Now()) || !h.bo.Customers.HasDueMessage(state, h.bo.Now().Add(time.Hour)) {
+	book, now := h.bo.Customers, h.bo.Now()
+	if book.HasDueMessage(state, now) || !book.HasDueMessage(state, now.Add(time.Hour)) {
 		t.Error("the email is repeated at once, or never")
 	}
 
