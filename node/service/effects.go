@@ -66,6 +66,18 @@ func byGroup(specs []command.EffectSpec) command.Effects {
 	return specs
 }
 
+// expulsionField offers everybody in the co-op, and the guests who were dismissed. A single membership admin could
+// otherwise let those back in.
+func expulsionField() command.Field {
+	f := command.PersonField(everybody)
+	offerPresent := f.Offer
+	f.Offer = func(v *view.View) []command.Choice {
+		isDismissed := func(m member.Member) bool { return v.State.People.Dismissed.Has(m.ID) }
+		return append(offerPresent(v), command.PersonChoices(v, isDismissed)...)
+	}
+	return f
+}
+
 // firstEffects describes the effects of rules version 1.
 var firstEffects = []command.EffectSpec{
 	{
@@ -91,7 +103,7 @@ var firstEffects = []command.EffectSpec{
 	},
 	{
 		Kind: proposal.EffectExpel, Group: command.PeopleGroup, Title: reason.New("propose/expel"),
-		Fields: []command.Field{command.PersonField(everybody)},
+		Fields: []command.Field{expulsionField()},
 	},
 	{
 		Kind: proposal.EffectReadmit, Group: command.PeopleGroup, Title: reason.New("propose/readmit"),

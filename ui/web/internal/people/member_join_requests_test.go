@@ -123,6 +123,8 @@ func TestDismissedGuestIsTold(t *testing.T) {
 	webtest.WantText(t, a.Post(page, "do", "dismiss"), "Access ended")
 	bo.Await("the end of his access", func(v *view.View) bool { return v.Broken != nil || v.ShutOut != nil })
 	webtest.CheckPageTexts(t, b, "/", "has ended your access", "!You have left", "!has left")
+	webtest.CheckPageTexts(t, a, page, "Propose expulsion")
+	webtest.CheckPageTexts(t, a, "/decisions/new?what=expel", "Bo")
 }
 
 func TestUnderRules8ApprovalMakesAGuestAndGrowthIsNoRefusal(t *testing.T) {

@@ -193,7 +193,7 @@ func (f peopleHelpers) ProposalLinks(d personPage) (links []proposalLink) {
 	offer(d.Standing == "member", proposal.EffectSuspend, f.Say("Propose a suspension"))
 	offer(d.Suspension != nil && d.HasAccess(), proposal.EffectReinstate, f.Say("Propose ending the suspension"))
 	offer(d.Standing == "associate", proposal.EffectArchive, f.Say("Propose as an archive"))
-	offer(d.Current, proposal.EffectExpel, f.Say("Propose expulsion"))
+	offer(d.Current || d.Dismissed, proposal.EffectExpel, f.Say("Propose expulsion"))
 	offer(d.Standing == "expelled", proposal.EffectReadmit, f.Say("Propose lifting the expulsion"))
 	return links
 }
