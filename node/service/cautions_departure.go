@@ -10,7 +10,7 @@ import (
 	"coop/node/view"
 )
 
-// departureCautions says which dues the effect e of p would return, and what it would cancel.
+// departureCautions says which dues the effect e of p would change, and what it would cancel.
 func departureCautions(v *view.View, p proposal.Proposal, e proposal.Effect) (all []*reason.Reason) {
 	s := v.State
 	m, _ := s.People.Members.Get(e.Member)
@@ -18,15 +18,7 @@ func departureCautions(v *view.View, p proposal.Proposal, e proposal.Effect) (al
 		return []*reason.Reason{reason.New("caution/still-member", m.ID)}
 	}
 	if e.Amount != 0 {
-		sums := map[string]int64{}
-		for _, charge := range s.BooksEnv().DuesSince(m.ID, e.Amount) {
-			sums[charge.Unit] += s.Ledger.Unreturned(charge)
-		}
-		for _, unit := range view.Units(s) {
-			if sum := (reason.Amount{N: sums[unit], Unit: unit}); sum.N > 0 {
-				all = append(all, reason.New("caution/dues-return", m.ID, sum, bank.Day(e.Amount).String()))
-			}
-		}
+		all = departureDuesCautions(v, m.ID, e.Amount)
 	}
 	if e.Kind != proposal.EffectEndMembership {
 		return all
@@ -40,6 +32,24 @@ func departureCautions(v *view.View, p proposal.Proposal, e proposal.Effect) (al
 	for c := range s.Funds.OpenClaims() {
 		if c.Payee == m.ID {
 			all = append(all, reason.New("caution/departure-claim", m.ID, reason.Amount{N: c.Amount, Unit: c.Unit}))
+		}
+	}
+	return all
+}
+
+// departureDuesCautions says which dues a departure as of a day would return, and which it would charge again.
+func departureDuesCautions(v *view.View, person record.ID, day int64) (all []*reason.Reason) {
+	books := v.State.BooksEnv()
+	returned := map[string]int64{}
+	for _, charge := range books.DuesSince(person, day) {
+		returned[charge.Unit] += books.DuesCorrection(charge).Amount
+	}
+	for _, unit := range view.Units(v.State) {
+		if sum := (reason.Amount{N: returned[unit], Unit: unit}); sum.N > 0 {
+			all = append(all, reason.New("caution/dues-return", person, sum, bank.Day(day).String()))
+		}
+		if sum := (reason.Amount{N: books.DuesReturnedThrough(person, unit, day), Unit: unit}); sum.N > 0 {
+			all = append(all, reason.New("caution/dues-again", person, sum, bank.Day(day).String()))
 		}
 	}
 	return all

@@ -115,6 +115,19 @@ func (e Env) chargeAgainThrough(person record.ID, day int64) {
 	}
 }
 
+// DuesReturnedThrough returns how much of a unit [Env.ReturnDues] would charge a person again if their departure were
+// moved to a day.
+func (e Env) DuesReturnedThrough(person record.ID, unit string, day int64) (sum int64) {
+	all, _ := e.Books.returnedDues.Get(person)
+	for _, returned := range all {
+		charge, _ := e.Ledger.Payments.Get(returned.Charge)
+		if charge.Unit == unit && !e.periodOf(charge).endsAfter(day) {
+			sum += returned.Amount
+		}
+	}
+	return sum
+}
+
 // periodOf returns the period whose closing made a charge.
 func (e Env) periodOf(charge ledger.Payment) Period {
 	for _, p := range e.Books.Periods.All() {
