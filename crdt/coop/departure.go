@@ -55,10 +55,11 @@ func (s *step) stay(by member.Member, r *record.Record) error {
 
 // noteActivity counts an act that is not automatic, and returns its author afterwards. It is no sign of life if they
 // signed it without knowing of the proposal that recorded their departure: it may have lain on their computer for
-// weeks.
+// weeks. Nor do leaving and the erasures that precede it undo a departure, because they agree with it.
 func (s *step) noteActivity(by member.Member, r *record.Record) member.Member {
+	agrees := r.Kind == member.KindLeave || r.Kind == KindErase || r.Kind == KindDetails
 	switch d, departed := s.People.DepartureOf(by); {
-	case departed && !s.signedAfter(r.ID, s.Proposals.PollOf(d.Decision).Began):
+	case departed && agrees, departed && !s.signedAfter(r.ID, s.Proposals.PollOf(d.Decision).Began):
 		s.People.Acts++
 		return by
 	case departed:

@@ -6,9 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/period"
 	"coop/crdt/rules/proposal"
@@ -69,6 +71,7 @@ func TestLaterDayOfDepartureChargesEarlierDuesAgain(t *testing.T) {
 	noneFailed(t, m.decideSlowly(diedOn(proposal.EffectDeparted, m.eli, 2027, time.January, 5), m.ana, m.bo))
 	equal(t, "with a wrong day", m.euros(m.eli.id()), 0)
 	corrected := diedOn(proposal.EffectDeparted, m.eli, 2027, time.February, 5)
+	equal(t, "the preview", m.ana.c.State().BooksEnv().DuesReturnedThrough(m.eli.id(), "euro", corrected.Amount), 500)
 	corrected.Name = member.ChangeResigned
 	noneFailed(t, m.decideSlowly(corrected, m.ana, m.bo))
 	equal(t, "with a day in February", m.euros(m.eli.id()), -500)
@@ -248,4 +251,36 @@ func TestTellerWhoDepartedKeepsTheSeat(t *testing.T) {
 	m.settle()
 	equal(t, "the cause", m.causeOf(m.ana), member.ChangeDied)
 	m.effectFails(died(proposal.EffectEndMembership, m.ana), "member/teller")
+}
+
+func TestLeavingAfterARecordedResignationKeepsTheReturnedDues(t *testing.T) {
+	m := duesMill(t, member.Rules, 3)
+	resigned := diedOn(proposal.EffectDeparted, m.eli, 2027, time.February, 1)
+	resigned.Name = member.ChangeResigned
+	noneFailed(t, m.decideSlowly(resigned, m.ana, m.bo))
+	m.force(m.eli, coop.KindErase, record.Marshal(coop.EraseBody{Doc: record.ID{1}}))
+	m.force(m.eli, coop.KindDetails, record.MarshalFields(coop.DetailsBody{Person: m.eli.id()}))
+	equal(t, "the cause after erasures", m.causeOf(m.eli), member.ChangeResigned)
+	m.force(m.eli, member.KindLeave, nil)
+	equal(t, "his status", m.entryOf(m.eli).Status, member.StatusLeft)
+	equal(t, "his dues", m.euros(m.eli.id()), -500)
+	equal(t, "the day of his departure", m.ana.c.People().DepartureDay(m.eli.id()), resigned.Amount)
+	m.ana.everywhere()
+}
+
+func TestOthersTakeOverTheMeetingsAndMotionsOfSomeoneWhoDeparted(t *testing.T) {
+	for rules, want := range map[int64]bool{member.Departures.Since(): false, member.Rules: true} {
+		m := newMill(t, rules)
+		planned := m.do(m.eli, meeting.KindCall, meetingCall(m.eli, m.dee))
+		held := m.do(m.eli, meeting.KindCall, meetingCall(m.eli, m.dee))
+		for _, officer := range []*testDevice{m.eli, m.dee} {
+			m.do(officer, meeting.KindSign, meetingMinutes(held, 1, m.cy, m.dee, m.eli))
+		}
+		noneFailed(t, m.decideSlowly(died(proposal.EffectDeparted, m.eli), m.ana, m.bo))
+
+		people := m.ana.c.People()
+		equal(t, "Cy may replace the chair", m.ana.meeting(planned).MayOrganise(people, m.entryOf(m.cy)), want)
+		equal(t, "Cy may correct the minutes", m.ana.meeting(held).MayCorrect(people, m.cy.id()), want)
+		equal(t, "voters may amend his motions", proposal.Proposal{Author: m.eli.id()}.AuthorGone(people), want)
+	}
 }

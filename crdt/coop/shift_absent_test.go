@@ -6,6 +6,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/hours"
 	"coop/crdt/rules/member"
+	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/shift"
 )
 
@@ -82,4 +83,30 @@ func TestAbsenceFindsHoursFromEarlierRules(t *testing.T) {
 	m.adopt(member.CorrectedAttendance.Since())
 	m.do(m.dee, shift.KindConfirm, absence(id, m.bo))
 	equal(t, "Bo's minutes", m.worked(m.bo), 0)
+}
+
+func TestOnlyATreasurerRemovesAttendeesInTheOrganizersPlace(t *testing.T) {
+	m := newMill(t, member.Rules)
+	id := m.attendedShift()
+	m.do(m.ana, hours.KindAdd, shiftWork(id, m.bo))
+	m.force(m.dee, member.KindLeave, nil)
+	m.all = []*testDevice{m.ana, m.bo, m.cy, m.eli}
+
+	m.do(m.cy, shift.KindConfirm, presence(id, m.eli))
+	m.refused(m.cy, "shift/not-treasurer", shift.KindConfirm, absence(id, m.bo))
+	equal(t, "Bo's minutes after a member's attempt", m.worked(m.bo), 120)
+	m.do(m.ana, shift.KindConfirm, absence(id, m.bo))
+	equal(t, "Bo's minutes after the treasurer's", m.worked(m.bo), 0)
+}
+
+func TestOthersConfirmTheShiftsOfAnOrganizerWhoDeparted(t *testing.T) {
+	m := newMill(t, member.Departures.Since())
+	id := m.attendedShift()
+	noneFailed(t, m.decideSlowly(died(proposal.EffectDeparted, m.dee), m.ana, m.bo))
+	m.refused(m.cy, "shift/not-organizer", shift.KindConfirm, presence(id, m.eli))
+
+	m.all = []*testDevice{m.ana, m.bo, m.cy, m.eli}
+	m.adopt(member.DatedDepartures.Since())
+	m.do(m.cy, shift.KindConfirm, presence(id, m.eli))
+	equal(t, "Eli's points", m.points(m.eli), 3)
 }

@@ -34,7 +34,7 @@ type oddCoop struct {
 	cleo *nodetest.House // has no role, and a phone too
 	dev  *nodetest.House // has no role
 	sam  *nodetest.House // a buyer who is suspended
-	xia  *nodetest.House // a treasurer who has died
+	xia  *nodetest.House // a treasurer and a shift's organizer who has died
 	gus  *nodetest.House // has left in debt
 	gwen *nodetest.House // a guest
 }
@@ -68,7 +68,10 @@ func oddWorld(t *testing.T, day time.Time) *world {
 	c.street.Meet(c.ana, c.xia)
 	nodetest.AwaitSame(c.ana, c.xia)
 
-	w := &world{gone: []gonePerson{{"Xia", webtest.IDOf(c.xia), "has died"}, {"Gus", c.ana.Whom("Gus"), "has left"}}}
+	w := &world{gone: []gonePerson{
+		{"Xia", webtest.IDOf(c.xia), "has died"}, {"Gus", c.ana.Whom("Gus"), "has left"},
+		{"Hal", c.ana.Whom("Hal"), "was dismissed"},
+	}}
 	w.addVisitor("Ana", webtest.OpenAsMember(t, c.ana)).isThorough = true
 	for _, h := range []*nodetest.House{c.bo, c.sam, c.gwen, c.xia, c.gus, applicant} {
 		w.addVisitor(h.Name, webtest.OpenAsMember(t, h))
@@ -195,11 +198,16 @@ func (c *oddCoop) tradeEarlier() {
 	c.do(c.xia, `pay {"who": "Bo", "amount": "2", "note": "Eggs"}`)
 	c.do(c.xia, `accept {"payment": %q}`, c.do(c.ana, `pay {"who": "Xia", "amount": "60", "note": "Bicycle"}`))
 	c.do(c.ana, `pay {"who": "Gus", "amount": "1", "note": "Stamp"}`)
+	c.do(c.xia, `confirm-shift {"shift": %q, "date": 1, "attended": ["Bo", "Cleo"]}`, webtest.DailyShift(c.xia))
 }
 
 func (c *oddCoop) loseMembers() {
 	c.pass(c.propose("Suspend Sam", "suspend:Sam,300"))
 	c.pass(c.propose("Paint", "budget:Bo,30 euro,Paint"))
+	dismissed := c.join("Hal")
+	c.lose(dismissed)
+	dismissed.Close()
+	c.do(c.ana, `dismiss-guest {"who": "Hal"}`)
 	c.street.Part(c.xia)
 	c.lose(c.xia)
 	c.pass(c.propose("Xia has died", "departed:Xia,died"))

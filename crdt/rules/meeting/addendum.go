@@ -49,13 +49,12 @@ func (s *State) AddendumTables() []table.Any { return []table.Any{table.Of(&s.Ad
 // MayCorrect reports whether a person may sign an addendum. Once the chair or the secretary no longer can, any member
 // who was present stands in.
 func (m Meeting) MayCorrect(people *member.State, id record.ID) bool {
-	stands := func(id record.ID) bool {
-		who, _ := people.Members.Get(id)
-		return people.InGoodStanding(who)
-	}
+	who, _ := people.Members.Get(id)
+	chair, _ := people.Members.Get(m.Chair)
+	secretary, _ := people.Members.Get(m.Secretary)
 	signed, _ := m.Latest()
-	standsIn := slices.Contains(signed.Present, id) && !(stands(m.Chair) && stands(m.Secretary))
-	return m.Final && stands(id) && (m.Signs(id) || standsIn)
+	standsIn := slices.Contains(signed.Present, id) && !(people.KeepsDuties(chair) && people.KeepsDuties(secretary))
+	return m.Final && people.InGoodStanding(who) && (m.Signs(id) || standsIn)
 }
 
 // Correct applies a [KindAddendum] record.

@@ -55,10 +55,10 @@ func (m Meeting) link(under record.ID) table.Link {
 }
 
 // MayOrganise reports whether by may cancel the meeting or replace its chair and secretary. That is the caller or,
-// once they are no longer in good standing, any member who is.
+// unless they [member.State.KeepsDuties], any member in good standing.
 func (m Meeting) MayOrganise(people *member.State, by member.Member) bool {
 	caller, _ := people.Members.Get(m.Caller)
-	return people.InGoodStanding(by) && (by.ID == caller.ID || !people.InGoodStanding(caller))
+	return people.InGoodStanding(by) && (by.ID == caller.ID || !people.KeepsDuties(caller))
 }
 
 // FindOpen returns an open meeting, or why there is none with that ID.

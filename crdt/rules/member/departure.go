@@ -66,6 +66,13 @@ func (s *State) DepartureDay(id record.ID) int64 {
 // HasLeft reports whether m is [Member.Gone] or has [State.Departed]. Their account can then be settled without them.
 func (s *State) HasLeft(m Member) bool { return m.Gone() || s.Departed(m) != "" }
 
+// KeepsDuties reports whether what m has taken on, such as a meeting or a motion, is still left to them. Others take
+// over once m is not [State.InGoodStanding] or has a [Departure].
+func (s *State) KeepsDuties(m Member) bool {
+	_, departed := s.DepartureOf(m)
+	return s.InGoodStanding(m) && !departed
+}
+
 // RecordDeparture is like [State.Rest] with a cause, and also applies to a member who is inactive already.
 func (s *State) RecordDeparture(id record.ID, cause string, day int64, since uint64) error {
 	m, err := s.currentMember(id)

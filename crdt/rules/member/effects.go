@@ -288,7 +288,7 @@ func (s *State) Rest(id record.ID, since uint64) error {
 
 // Wake records an operation by the person id, reactivates them if they were inactive and are not
 // suspended, and returns their updated entry. Package coop calls it before applying any operation
-// that is not automatic, unless the operation predates their [Departure].
+// that is not automatic, unless the operation leaves their [Departure] in place.
 func (s *State) Wake(id record.ID) Member {
 	m, ok := s.Members.Get(id)
 	if !ok {

@@ -65,11 +65,11 @@ func (s *State) Amendable(p Proposal) error {
 	return s.checkUnsupported(p.ID)
 }
 
-// AuthorGone reports whether the author of p is no longer in good standing. It then takes [Seconders]
+// AuthorGone reports whether the author of p no longer [member.State.KeepsDuties]. It then takes [Seconders]
 // voters to accept an amendment.
 func (p Proposal) AuthorGone(people *member.State) bool {
 	author, _ := people.Members.Get(p.Author)
-	return !people.InGoodStanding(author)
+	return !people.KeepsDuties(author)
 }
 
 func (s *State) amend(people *member.State, by member.Member, r *record.Record) ([]record.ID, error) {

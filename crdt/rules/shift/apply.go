@@ -72,13 +72,21 @@ func (s *State) Find(id record.ID, number uint32) (Shift, Slot, error) {
 }
 
 // MayOrganise reports whether m may edit the shift, cancel slots and confirm attendance. That is the organizer or,
-// while they are gone or suspended, any member in good standing.
+// while they are gone, suspended or have a [member.Departure], any member in good standing.
 func (shift Shift) MayOrganise(people *member.State, m member.Member) bool {
 	organizer, _ := people.Members.Get(shift.Organizer)
-	if organizer.Gone() || (people.Suspensions.Has(organizer.ID) && people.Enforces(member.GoodStanding)) {
+	_, departed := people.DepartureOf(organizer)
+	isSuspended := people.Suspensions.Has(organizer.ID) && people.Enforces(member.GoodStanding)
+	if organizer.Gone() || departed || isSuspended {
 		return people.InGoodStanding(m)
 	}
 	return m.ID == organizer.ID
+}
+
+// MayRemoveAttendees is like [Shift.MayOrganise], but only a treasurer can take the organizer's place. Any member could
+// otherwise decline the confirmed hours of all past dates.
+func (shift Shift) MayRemoveAttendees(people *member.State, m member.Member) bool {
+	return shift.MayOrganise(people, m) && (m.ID == shift.Organizer || m.Holds(member.Treasurer))
 }
 
 func closed(slot Slot) error {
@@ -172,6 +180,8 @@ func (s *State) confirm(people *member.State, by member.Member, b ConfirmBody) e
 		return reason.New("shift/own-attendance")
 	case !vouches && !shift.MayOrganise(people, by):
 		return reason.New("shift/not-organizer", shift.Organizer)
+	case len(b.Absent) > 0 && !shift.MayRemoveAttendees(people, by):
+		return reason.New("shift/not-treasurer", shift.Organizer)
 	}
 	added := slices.DeleteFunc(b.Attended, slot.HasAttended)
 	kept := slices.DeleteFunc(slices.Clone(slot.Attended), func(who record.ID) bool {

@@ -70,8 +70,7 @@ func SplitSignUps(state *coop.State, s shift.Shift, slot shift.Slot) (placed, wa
 
 // MayVouch reports whether the user can confirm that the organizer attended a slot.
 func MayVouch(v *view.View, s shift.Shift, slot shift.Slot) bool {
-	organizer, _ := v.State.People.Members.Get(s.Organizer)
-	return slot.HasAttended(v.Me.ID) && !slot.HasAttended(s.Organizer) && !organizer.Gone()
+	return slot.HasAttended(v.Me.ID) && !slot.HasAttended(s.Organizer) && !view.IsFormer(v.State.People, s.Organizer)
 }
 
 func identifyShift(s *coop.State, id record.ID) view.Item {

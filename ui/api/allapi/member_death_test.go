@@ -7,7 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/rules/bank"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
@@ -181,6 +183,50 @@ func TestSmallCoopEndsAMembershipInTwoVotes(t *testing.T) {
 	nodetest.PassAtDeadline(m.living...)
 	eli = m.elisEntry()
 	m.wantBilled("Eli", fmt.Sprint(eli.Standing, " ", eli.Cause, " ", eli.Departed), "left died "+day)
+}
+
+// wantCaution checks the only caution about a proposal with one effect on Eli, and its amount.
+func (m mourners) wantCaution(kind string, day bank.Day, code string, amount int64) {
+	m.ana.t.Helper()
+	eli := m.elisEntry().ID
+	e := proposal.Effect{Kind: kind, Member: eli, Name: member.ChangeResigned, Amount: int64(day)}
+	got := service.Cautions(m.ana.See(), proposal.Proposal{Status: proposal.StatusOpen, Effects: []proposal.Effect{e}})
+	want := reason.New(code, eli, reason.Amount{N: amount, Unit: "euro"}, day.String())
+	if len(got) != 1 || !got[0].Equal(*want) {
+		m.ana.t.Errorf("the cautions are %v, want %v", got, want)
+	}
+}
+
+func TestDuesOfAResignationFollowItsPreviewAndSurviveLeaving(t *testing.T) {
+	tier.Long(t)
+	m := newMourners(t, member.Rules)
+	m.chargeDuesOnce()
+	m.eli.Does(people.SaveProfile{Skills: new("Beekeeping")})
+	m.eli.Does(people.SavePrivateDetails{Address: new("14 Alder Row")})
+	m.sync()
+	today := m.ana.See().Today()
+	recordResignation := func() {
+		m.ana.Does(people.RecordDeparture{Who: "Eli", Cause: "resigned", Day: today.String()})
+		m.sync()
+		id := m.ana.See().OpenProposals()[0].ID
+		for _, h := range m.living {
+			h.Votes(id, proposal.Yes)
+		}
+		nodetest.AwaitDeadlines(m.all...)
+		m.wantBilled("Eli's balance", m.elisBalance(), "0")
+	}
+	recordResignation()
+	m.wantCaution(proposal.EffectEndMembership, today+100, "caution/dues-again", 600)
+
+	m.eli.Does(people.Stay{})
+	m.sync()
+	m.wantCaution(proposal.EffectDeparted, today, "caution/dues-return", 600)
+	recordResignation()
+
+	m.eli.Does(people.Leave{Coop: m.eli.See().State.People.Name, EraseProfile: true})
+	m.ana.Await("that Eli has left", func(v *view.View) bool { return v.State.Committed.People.Removals > 0 })
+	m.wantBilled("his balance after leaving", m.elisBalance(), "0")
+	m.wantBilled("the day of his departure", m.elisEntry().Departed, today.String())
 }
 
 func TestDepartingDeviceSignsNoAct(t *testing.T) {

@@ -166,7 +166,8 @@ func slotActions(pr *api.Presenter, s shift.Shift, slot shift.Slot) []string {
 	add("cancel", slot.Open() && organizes)
 	add("confirm", !slot.Cancelled && now >= slot.From && organizes)
 	add("confirm-organizer", work.MayVouch(pr.View, s, slot))
-	add("remove-attendee", organizes && len(slot.Attended) > 0 && pr.State.People.Has(member.CorrectedAttendance))
+	removes := s.MayRemoveAttendees(pr.State.People, pr.Me) && pr.State.People.Has(member.CorrectedAttendance)
+	add("remove-attendee", removes && len(slot.Attended) > 0)
 	edits := organizes && pr.State.People.Has(member.ShopEdits) // an export keeps the actions of its rules
 	add("edit", edits)
 	add("move", edits && slot.Open())
