@@ -11,6 +11,7 @@ import (
 	"coop/cmd/coop/internal/shared"
 	"coop/cmd/internal/host"
 	"coop/crdt/record"
+	"coop/internal/iso4217"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
@@ -57,6 +58,7 @@ coop create --from OLD-FOLDER --unit rsd:2`,
 			if err := checkUnitNouns(in); err != nil {
 				return err
 			}
+			in.Bylaws = append(limitsFor(in), in.Bylaws...)
 			return initHome(t, c.Context(), func(dataDir *keys.DataDir, s *store.Store) (string, error) {
 				return start.Found(dataDir, host.AppendTo(s), in, t.Now())
 			}, t.Tr("created %s", in.Name), cli.Msg("start Coop with: coop up"),
@@ -77,6 +79,19 @@ coop create --from OLD-FOLDER --unit rsd:2`,
 		"a currency, such as hour, euro or apple:0 for no decimals (repeatable; default: hour)")
 	fs.StringArrayVar(&in.Bylaws, "bylaw", nil, "an initial bylaw, such as quorum=40 (repeatable)")
 	return c
+}
+
+// limitsFor returns the default limits in a new co-op's first currency, if that is a country's money.
+func limitsFor(in start.FoundAs) []string {
+	if len(in.Units) == 0 {
+		return nil
+	}
+	code, _, _ := strings.Cut(strings.ToLower(in.Units[0]), ":")
+	if _, isMoney := iso4217.OfUnit(code, ""); !isMoney {
+		return nil
+	}
+	template, _ := start.FindTemplate(in.Template) // Found reports an unknown one
+	return template.LimitsIn(code)
 }
 
 // checkUnitNouns rejects bylaws that give two units the same name.
