@@ -32,6 +32,12 @@ func weeklyOrder(h *nodetest.House) orders.OpenOrder {
 		Pickup: inDays(h, 4), Repeat: true}
 }
 
+// byClosingDay makes an order's series go by its closing days, and open on the weekday on which it does.
+func byClosingDay(cmd orders.OpenOrder) orders.OpenOrder {
+	cmd.ByPickup = new(false)
+	return cmd
+}
+
 func newestOrder(h *nodetest.House) order.Order {
 	return slices.Collect(h.See().State.Orders.Latest())[0]
 }
@@ -121,7 +127,7 @@ func TestNextOrderKeepsLocalTimes(t *testing.T) {
 	}
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
 	ana.Sleep(at("2099-03-23 09:00").Sub(ana.Now())) // a Monday; summer time begins on the 29th
-	cmd := weeklyOrder(ana)
+	cmd := byClosingDay(weeklyOrder(ana))
 	cmd.Closes, cmd.Pickup = at("2099-03-25 18:00").Format(time.RFC3339), at("2099-03-27 16:00").Format(time.RFC3339)
 	id := ana.Does(cmd).String()
 	ana.Does(orders.CloseOrder{Order: id})
@@ -148,7 +154,7 @@ func TestBuyersNodeOpensNextOrder(t *testing.T) {
 	second := nodetest.Join(t, street, ana.DeviceCode(time.Hour), "Second")
 	street.Meet(ana, second)
 	second.Await("joined", nodetest.Joined)
-	first := ana.Does(weeklyOrder(ana))
+	first := ana.Does(byClosingDay(weeklyOrder(ana)))
 	nodetest.AwaitSame(ana, second)
 	opening := func(h *nodetest.House, after time.Duration) bool {
 		return nodetest.Ask(h, func(v *view.View) bool {
@@ -214,10 +220,22 @@ func TestLargeOrderRefersToCatalogue(t *testing.T) {
 	}
 }
 
+func TestSeriesGoesByPickupDaysByDefault(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	id := ana.Does(weeklyOrder(ana)).String()
+	ana.Does(orders.EditOrder{Order: id, Title: new("Dry goods")})
+	o := newestOrder(ana)
+	next, _ := ana.See().State.NextOrder(o, ana.Now().Local())
+	want := "Dry goods, " + time.UnixMilli(next.Body.Pickup).Format(time.DateOnly)
+	if next.Body.Title != want || next.Opens.UnixMilli() != o.ClosesAt {
+		t.Errorf("%q opens at %v, want %q when the first order closes", next.Body.Title, next.Opens, want)
+	}
+}
+
 func TestNextOrderOpensWhenTheLastCloses(t *testing.T) {
 	for _, own := range []bool{false, true} {
 		ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
-		cmd := weeklyOrder(ana)
+		cmd := byClosingDay(weeklyOrder(ana))
 		if own {
 			ana.Does(sales.AddOwnGoods{Name: "Mill", Unit: "euro"})
 		} else {

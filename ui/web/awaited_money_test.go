@@ -57,12 +57,12 @@ func TestUnapprovedInvoiceStaysOutOfTransfersAndBalances(t *testing.T) {
 	tier.Long(t)
 	c := newSmallCoop(t, lateDecember, 0)
 	ana, dev := webtest.OpenAsMember(t, c.ana), webtest.OpenAsMember(t, c.dev)
-	const waits = "Pay this once a second person has approved it."
+	const waits = "Pay this once it is approved or corrected."
 
 	first := c.settleInvoiced("R-1", "147.80", "120")
 	c.wantTransfer("while the only invoice waits", 0)
 	webtest.CheckPageTexts(t, ana, "/books/bank", "invoice R-1", "€147.80", waits, "!Transfers to make")
-	webtest.CheckPageTexts(t, ana, "/invoices", "!The co-op owes", "Not approved by a second person")
+	webtest.CheckPageTexts(t, ana, "/invoices", "!The co-op owes", "Not approved")
 	webtest.CheckPageTexts(t, ana, "/suppliers", "!The co-op owes")
 	webtest.CheckPageTexts(t, dev, "/books/costs", "Invoice R-1", "€147.80", "Goods for the shelf")
 
@@ -106,6 +106,31 @@ func TestOneWaitingCostHoldsBackTheWholeInvoice(t *testing.T) {
 	c.wantTransfer("while one of its orders waits", 0)
 	c.approveCosts()
 	c.wantTransfer("after the approval", 30580)
+}
+
+func TestDeclinedInvoiceStaysOutOfTransfers(t *testing.T) {
+	tier.Long(t)
+	c := newSmallCoop(t, lateDecember, 0)
+	ana := webtest.OpenAsMember(t, c.ana)
+	c.settleInvoiced("R-1", "147.80", "120")
+	c.do(c.ana, `book-invoice {"party": "Hall Trust", "new": true, "total": "400"}`)
+	costs := slices.Collect(c.dev.See().State.Allowances.Unreviewed())
+	for _, cost := range costs {
+		c.do(c.dev, `decline-cost {"cost": %q}`, cost.ID)
+	}
+	c.wantTransfer("after both costs were declined", 0)
+	webtest.CheckPageTexts(t, ana, "/books/bank", "invoice R-1", "Pay this once it is approved or corrected.")
+
+	c.settleInvoiced("R-2", "27.80", "0")
+	c.wantTransfer("with a further invoice", 2780)
+	c.wait(9)
+	webtest.CheckPageTexts(t, ana, "/books/year?year=2026", "Hall Trust", "declined")
+
+	for _, cost := range costs {
+		c.do(c.dev, `approve-costs {"costs": [%q]}`, cost.ID)
+	}
+	c.wantTransfer("after the approval", 14780+2780+40000)
+	webtest.CheckPageTexts(t, ana, "/books/year?year=2026", "!declined")
 }
 
 func TestOwedAmountsAreNamedUntilTheyAreAccepted(t *testing.T) {

@@ -89,6 +89,7 @@ func (c *oddCoop) openOrder(supplier, title string, pickupIn int) string {
 		cmd.Closes = c.day(pickupIn) + " 08:00"
 		cmd.Pickup = c.day(pickupIn) + " 16:00"
 		cmd.Repeat = title == "Weekly"
+		cmd.ByPickup = new(false) // keeps the title
 	}
 	c.ana.Does(cmd)
 	nodetest.AwaitSame(c.present...)

@@ -47,6 +47,8 @@ type OwedCache struct {
 	duesLines *bool    // see [OwedCache.hasDuesLines]
 
 	awaited map[ledger.AccountKey][]allowance.Cost // see [OwedCache.awaitedCosts]
+
+	approvals *approvals // nil until it is needed
 }
 
 // OwedCacheOf returns the cache that a view keeps for its state.

@@ -156,12 +156,14 @@ func CheckCategoryAllowed(s *coop.State, k bank.Key, other record.ID) error {
 	return nil
 }
 
-// isAwaitedDebt reports whether a cost counts as owed while it waits for approval. A withdrawal does not, nor does
-// anything that lowers what a customer owes.
+// isAwaitedDebt reports whether a cost waits for approval, and counts as owed meanwhile.
 func isAwaitedDebt(s *coop.State, c allowance.Cost) bool {
-	if c.Status != allowance.Waiting {
-		return false
-	}
+	return c.Status == allowance.Waiting && isDebt(s, c)
+}
+
+// isDebt reports whether a cost is something that the co-op would owe. A withdrawal is not, nor is anything that
+// lowers what a customer owes.
+func isDebt(s *coop.State, c allowance.Cost) bool {
 	v, _ := s.Invoices.Invoices.Get(c.Cause)
 	isNote := v.Direct.Issued && v.Direct.Total < 0 && s.People.Has(member.SettledBooks)
 	return !IsCredit(s, c.Cause) && !isNote && !followsLedger(v)

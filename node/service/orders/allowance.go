@@ -91,15 +91,21 @@ func UnpaidCost(v *view.View, cause record.ID) *reason.Reason {
 	for c := range v.State.Allowances.Of(cause) {
 		switch {
 		case c.To != v.Me.ID && !v.State.People.MayBuy(v.Me):
-		case c.Status == allowance.Waiting && debts.ApprovesOwnCosts(v.State.People, v.Me.ID):
-			return reason.New("allowance/own-is-waiting", CostAmount(c), c.To)
 		case c.Status == allowance.Waiting:
-			return reason.New("allowance/is-waiting", CostAmount(c), c.To)
+			return DescribeWaitingCost(v, c, c.To)
 		case c.Status == allowance.Declined:
 			return reason.New("allowance/is-declined", CostAmount(c), c.To, c.Reviewer)
 		}
 	}
 	return nil
+}
+
+// DescribeWaitingCost says whose approval a cost for a payee is waiting for.
+func DescribeWaitingCost(v *view.View, c allowance.Cost, payee record.ID) *reason.Reason {
+	if debts.ApprovesOwnCosts(v.State.People, v.Me.ID) {
+		return reason.New("allowance/own-is-waiting", CostAmount(c), payee)
+	}
+	return reason.New("allowance/is-waiting", CostAmount(c), payee)
 }
 
 // AllowanceWarning says that a cost of amount minor units, signed by the user now, would wait for approval. It

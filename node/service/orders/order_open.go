@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/order"
@@ -15,13 +16,14 @@ import (
 
 // OpenOrder opens an order from a supplier's catalogue. Given a price list, it opens one for each supplier in it, and
 // adds the articles to their catalogues. An order that repeats or has too many articles for a list refers to the
-// catalogue instead of copying it.
+// catalogue instead of copying it. The fund, the minimum and the markup are by default those of the supplier's previous
+// order.
 type OpenOrder struct {
 	SupplierFile
 	Title      string   `json:"title,omitempty"`      // by default the supplier's name, which several orders append
 	Note       string   `json:"note,omitempty"`       // such as when and where to collect the goods
 	Categories []string `json:"categories,omitempty"` // offer only these
-	Fund       string   `json:"fund,omitempty"`       // the fund that members pay; by default the treasury
+	Fund       string   `json:"fund,omitempty"`       // the fund that members pay, or "treasury"
 	Minimum    string   `json:"minimum,omitempty"`    // the least net value of each order
 	Markup     string   `json:"markup,omitempty"`     // in percent
 	Closes     string   `json:"closes,omitempty"`     // a local time such as "2030-05-14 18:00"
@@ -30,8 +32,8 @@ type OpenOrder struct {
 	Repeat     bool     `json:"repeat,omitempty"`     // open the next order from the catalogue every week
 	// makes it repeat after this number of weeks, on the same weekday of each "month", or on the last: "month-end"
 	Every string `json:"every,omitempty"`
-	// if it repeats, ends each title with the pickup day, and opens each order when the one before it closes
-	ByPickup bool `json:"by_pickup,omitempty"`
+	// unless it is false, a repeating order's title ends with the pickup day, and each opens when the one before closes
+	ByPickup *bool `json:"by_pickup,omitempty"`
 }
 
 func (cmd OpenOrder) Records(a *command.Author) ([]command.Unsigned, error) {
@@ -60,6 +62,9 @@ func (cmd OpenOrder) Plan(a *command.Author) (all []command.Unsigned, out Catalo
 		if err != nil {
 			return nil, out, err
 		}
+		if previous, ok := PreviousOrder(a.State, list.supplier); ok && cmd.followTerms(&body, previous) {
+			out.Notes = append(out.Notes, reason.New("order/previous-terms", previous.Title))
+		}
 		name := list.supplier.Name
 		if IsBlank(cmd.Series) && body.Series != name && hasStandingOrders(a.State, name, body.Unit) {
 			out.Notes = append(out.Notes, reason.New("order/own-series", body.Series, name))
@@ -69,6 +74,34 @@ func (cmd OpenOrder) Plan(a *command.Author) (all []command.Unsigned, out Catalo
 		}
 	}
 	return all, out, nil
+}
+
+// PreviousOrder returns the newest order from a supplier, whose terms are the defaults of the next one.
+func PreviousOrder(s *coop.State, supplier order.Supplier) (order.Order, bool) {
+	if supplier.ID == (record.ID{}) {
+		return order.Order{}, false
+	}
+	for o := range s.Orders.Latest() {
+		if o.Supplier == supplier.ID && o.Unit == supplier.Unit {
+			return o, true
+		}
+	}
+	return order.Order{}, false
+}
+
+// followTerms gives b those terms of the previous order that cmd leaves out, and reports whether that changed any.
+func (cmd OpenOrder) followTerms(b *order.OpenBody, previous order.Order) bool {
+	before := *b
+	if IsBlank(cmd.Markup) {
+		b.Markup = previous.Markup
+	}
+	if IsBlank(cmd.Minimum) {
+		b.Minimum = previous.Minimum
+	}
+	if IsBlank(cmd.Fund) {
+		b.Fund = previous.Fund
+	}
+	return b.Markup != before.Markup || b.Minimum != before.Minimum || b.Fund != before.Fund
 }
 
 // lists returns the articles on offer by supplier, from the file or else from the catalogue.
@@ -176,7 +209,7 @@ func (cmd OpenOrder) body(a *command.Author, list supplierList, several bool) (b
 	case b.Repeat && b.ClosesAt == 0:
 		return b, reason.New("order/repeat-deadline")
 	}
-	if cmd.ByPickup && b.Repeat {
+	if b.Repeat && (cmd.ByPickup == nil || *cmd.ByPickup) {
 		b.Title = datedTitle(a, b.Title, b.ClosesAt, b.Pickup)
 	}
 	return b, checkPickupOrder(b.ClosesAt, b.Pickup)

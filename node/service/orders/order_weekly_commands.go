@@ -26,8 +26,9 @@ type EditOrder struct {
 	Every   *string `json:"every,omitempty"`   // see [OpenOrder]
 	Once    bool    `json:"once,omitempty"`    // later orders of the series keep the earlier terms
 
-	Markup   *string `json:"markup,omitempty"`    // in percent
-	ByPickup bool    `json:"by_pickup,omitempty"` // see [OpenOrder]
+	Markup *string `json:"markup,omitempty"` // in percent
+	// see [OpenOrder]; by default true, unless only this order changes and keeps its pickup time
+	ByPickup *bool `json:"by_pickup,omitempty"`
 
 	// Later orders always take these.
 	Fund       *string   `json:"fund,omitempty"`       // the fund that members pay
@@ -51,7 +52,9 @@ func (cmd EditOrder) Records(a *command.Author) ([]command.Unsigned, error) {
 	if after.Repeat && !before.Repeat && cmd.Series == nil {
 		after.Series = seriesWhenRepeated(a, o, after.Title)
 	}
-	if cmd.ByPickup && after.Repeat {
+	byPickup := !cmd.Once || cmd.Pickup != nil
+	command.SetIfGiven(&byPickup, cmd.ByPickup)
+	if byPickup && after.Repeat {
 		after.Title = datedTitle(a, after.Title, after.ClosesAt, after.Pickup)
 	}
 	b := order.EditBody{Order: o.ID}

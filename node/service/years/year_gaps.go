@@ -170,18 +170,20 @@ func costGaps(v *view.View, last bank.Day) (gaps []Gap) {
 			gaps = append(gaps, Gap{Kind: GapClaim, What: what, About: c.ID})
 		}
 	}
-	for c := range s.Allowances.Unreviewed() {
-		v, _ := s.Invoices.Invoices.Get(c.Cause)
-		day := cmp.Or(s.Invoices.AccountingDay(v), e.DeliveryDay(c.Cause), view.DayAt(c.Time))
+	for _, c := range debts.UnpostedCosts(v) {
+		bill, _ := s.Invoices.Invoices.Get(c.Cause)
+		day := cmp.Or(s.Invoices.AccountingDay(bill), e.DeliveryDay(c.Cause), view.DayAt(c.Time))
 		bought, reverses := s.Ledger.Payments.Get(ledger.DerivedID(c.Cause, shelf.TakeLabel, c.To))
 		if reverses && s.People.Has(member.SettledBooks) {
 			day = e.DateOf(bought).Day
 		}
-		if c.Status == allowance.Waiting && day <= last {
-			what := reason.New("allowance/is-waiting", orders.CostAmount(c), cmp.Or(c.To, v.Supplier))
+		switch {
+		case day > last:
+		case c.Status == allowance.Waiting:
+			what := orders.DescribeWaitingCost(v, c, cmp.Or(c.To, bill.Supplier))
 			gaps = append(gaps, Gap{Kind: GapCost, What: what, About: c.Cause})
-		} else if c.Status == allowance.Declined && v.IsDirect() && !v.Withdrawn && c.To == v.Supplier && day <= last {
-			what := reason.New("gap/declined", v.Supplier, orders.CostAmount(c))
+		case bill.IsDirect() && !bill.Withdrawn && c.To == bill.Supplier:
+			what := reason.New("gap/declined", bill.Supplier, orders.CostAmount(c))
 			gaps = append(gaps, Gap{Kind: gapDeclined, What: what, About: c.Cause})
 		}
 	}

@@ -82,8 +82,8 @@ type (
 
 	// YearGap is something that a year's accounts still lack.
 	YearGap struct {
-		// reconcile, unsigned, suspense, transfer, category, entry, claim, cost, order, owed, period, pending or
-		// duplicate
+		// reconcile, unsigned, suspense, transfer, category, entry, claim, cost, declined, order, owed, period,
+		// pending or duplicate
 		Kind  string         `json:"kind"`
 		What  *api.Localized `json:"what"`
 		ID    *record.ID     `json:"id,omitempty"`    // the account, entry, claim, invoice, order or period

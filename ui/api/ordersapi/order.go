@@ -313,7 +313,8 @@ func describeStandingArticle(l orders.StandingArticle) StandingArticle {
 		Count: quantityOf(a, l.Count), Tolerance: quantityOf(a, l.Tolerance), Offered: l.Offered}
 }
 
-func presentOrder(pr *api.Presenter, o order.Order) Order {
+// PresentOrder describes an order as lists show it.
+func PresentOrder(pr *api.Presenter, o order.Order) Order {
 	committed, _ := pr.State.Committed.Orders.Orders.Get(o.ID)
 	out := Order{ID: o.ID, Title: o.Title, Note: o.Note, Status: o.Status.String(), Unit: o.Unit, By: pr.Who(o.By),
 		Fund: pr.Who(o.Fund), Series: o.Series, Minimum: pr.FormatAmount(o.Minimum, o.Unit),
@@ -353,7 +354,7 @@ func listOrders(pr *api.Presenter, q OrdersRequest) (out OrdersResponse, err err
 		all = pr.State.Orders.Active()
 	}
 	page.OfferSorted(all)
-	out.Orders, out.Next = api.ConvertPage(page, func(o order.Order) Order { return presentOrder(pr, o) },
+	out.Orders, out.Next = api.ConvertPage(page, func(o order.Order) Order { return PresentOrder(pr, o) },
 		func(row Order) record.ID { return row.ID })
 	return out, nil
 }
@@ -367,7 +368,7 @@ func getOrder(pr *api.Presenter, q OrderRequest) (OrderResponse, error) {
 	basket, _ := book.Baskets.Get(key)
 	committed, _ := pr.State.Committed.Orders.Baskets.Get(key)
 	standing := order.Key{In: order.SeriesID(pr.State.People.Coop, o.Series, o.Unit), Of: pr.Me.ID}
-	out := OrderResponse{Order: presentOrder(pr, o), MayManage: pr.State.People.MayBuy(pr.Me),
+	out := OrderResponse{Order: PresentOrder(pr, o), MayManage: pr.State.People.MayBuy(pr.Me),
 		Standing: book.Standing.Has(standing),
 		Pending: !o.Status.Final() && (!slices.Equal(basket.Lines, committed.Lines) ||
 			basket.Reserved != committed.Reserved)}

@@ -48,13 +48,13 @@ func OrderTerms(pr *api.Presenter, typed string) (Order, error) {
 	if err != nil {
 		return Order{}, err
 	}
-	return presentOrder(pr, o), nil
+	return PresentOrder(pr, o), nil
 }
 
 // RepeatingOrders returns the repeating orders that have no successor yet, latest first.
 func RepeatingOrders(pr *api.Presenter) (all []Order) {
 	for o := range pr.State.NextOrders(orders.SeriesNow(pr.View)) {
-		all = append(all, presentOrder(pr, o))
+		all = append(all, PresentOrder(pr, o))
 	}
 	return all
 }

@@ -154,7 +154,7 @@ func printBankDue(t *cli.Terminal, out booksapi.BankResponse, known booksapi.Ban
 	}
 	for _, u := range out.Unapproved {
 		due := t.Sum(strings.TrimPrefix(u.Due, "-"), u.Unit)
-		t.Note("%s: pay %s once a second person has approved it", cli.Line(u.What.Text), due)
+		t.Note("%s: pay %s once it is approved or corrected", cli.Line(u.What.Text), due)
 	}
 	for _, c := range out.Credits {
 		t.Note("%s is %s in credit, which counts towards their next invoice unless you refund it",

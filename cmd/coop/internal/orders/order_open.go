@@ -18,13 +18,13 @@ func orderOpenCmd(t *cli.Terminal) *cobra.Command {
 		Args: cli.Args(cobra.MaximumNArgs(1)),
 		Long: `Opens an order for each supplier in a price list, and adds the articles to their catalogues.
 Without a file, it opens one from the catalogue of --supplier. Only buyers can open orders.
+The markup, minimum and fund are by default those of the supplier's previous order.
 For the columns of a price list, see: coop supplier import --help`,
 		Example: `coop order open prices.csv --title "Week 20" --unit euro --markup 5`,
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if q.SupplierFile, err = file.read(t, a); err != nil {
 				return err
 			}
-			q.ByPickup = true
 			return cli.CallAndPrint(t, c.Context(), ordersapi.OpenOrderRoute, q, func(out ordersapi.StockedResponse) {
 				printOpenedOrders(t, out)
 			})
@@ -41,7 +41,7 @@ For the columns of a price list, see: coop supplier import --help`,
 		"repeat after this number of weeks, or each month or month-end on the same weekday")
 	fs.StringVar(&q.Minimum, "minimum", "", "least net value; below it, the closed order waits for a buyer")
 	fs.StringVar(&q.Markup, "markup", "", "percentage that the co-op adds to the prices")
-	fs.StringVar(&q.Fund, "fund", "", "fund that the members pay (default: the treasury)")
+	fs.StringVar(&q.Fund, "fund", "", "fund that the members pay, or treasury")
 	fs.StringVar(&q.Series, "series", "",
 		"name for standing orders (default: the supplier's, or a new one if it repeats)")
 	fs.StringArrayVar(&q.Categories, "category", nil, "offer only the articles of this category (repeatable)")

@@ -45,7 +45,6 @@ order repeats, later orders follow the new terms, unless you add --only-this.`,
 			"offer only this category, also in later orders (repeatable; empty offers all)")
 		in.BoolVar(&cmd.Once, "only-this", false, "change only this order, and not the later ones")
 	}, func(ctx context.Context, cmd orders.EditOrder) error {
-		cmd.ByPickup = !cmd.Once || cmd.Pickup != nil // as the app's form does
 		if cmd.Series != nil {
 			t.Note("standing orders stay with their series. With a new name, members must set them up again")
 		}

@@ -9,6 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
+	"coop/crdt/rules/member"
 	"coop/crdt/rules/order"
 	"coop/node/command"
 	"coop/node/service/orders"
@@ -110,21 +111,24 @@ func showOrderForm(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) 
 		return out, err
 	}
 	d.orderChoices, d.Articles = choicesFor(pr, d.Supplier.ID, d.Supplier.Unit), int(d.Supplier.Articles)
-	recent, err := ordersapi.OrdersRoute.Answer(pr, ordersapi.OrdersRequest{})
-	for _, o := range slices.Backward(recent.Orders) {
-		if o.Supplier != nil && o.Supplier.ID == d.Supplier.ID {
-			d.Last, d.Markup, d.Minimum = o, r.FormatInputUnlessZero(o.Markup), r.FormatInputUnlessZero(o.Minimum)
-		}
+	if previous, ok := orders.PreviousOrder(pr.State, d.Supplier); ok {
+		d.Last = ordersapi.PresentOrder(pr, previous)
+		d.Markup = r.FormatInputUnlessZero(d.Last.Markup)
+		d.Minimum = r.FormatInputUnlessZero(d.Last.Minimum)
 	}
-	return kit.Page{Template: "order-new", Title: "Open an order", Data: d, Style: orderStyle}, err
+	return kit.Page{Template: "order-new", Title: "Open an order", Data: d, Style: orderStyle}, nil
 }
 
 func openOrder(r *kit.Request) (string, error) {
 	cmd := orders.OpenOrder{Title: r.Typed("title"), Note: r.Typed("note"), Categories: r.PostForm["category"],
-		Fund: r.Typed("fund"), Minimum: r.Typed("minimum"), Markup: r.Typed("markup"), Closes: r.Typed("closes"),
-		Pickup: r.Typed("pickup"), Repeat: r.Typed("repeat") != "", Series: r.Typed("series")}
+		Closes: r.Typed("closes"), Pickup: r.Typed("pickup"), Repeat: r.Typed("repeat") != "",
+		Series: r.Typed("series")}
+	// The form starts with the previous order's terms, so an empty field means none.
+	cmd.Fund = cmp.Or(r.Typed("fund"), member.Treasury)
+	cmd.Minimum = cmp.Or(r.Typed("minimum"), "0")
+	cmd.Markup = cmp.Or(r.Typed("markup"), "0")
 	if cmd.Repeat {
-		cmd.Every, cmd.ByPickup = r.Typed("every"), true
+		cmd.Every = r.Typed("every")
 	} else if cmd.Title != "" && r.Edited("title") == nil { // the supplier's name would not tell its orders apart
 		cmd.Title += ", " + r.FormatShortDay(r.Server.Now())
 	}

@@ -48,7 +48,7 @@ func newHub(t *testing.T) hub {
 	open := func(supplier string) string {
 		in := func(hours time.Duration) string { return c.bo.Now().Add(hours * time.Hour).Format("2006-01-02 15:00") }
 		return c.bo.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: supplier}, Markup: "25",
-			Closes: in(24), Pickup: in(48), Repeat: true, ByPickup: true}).String()
+			Closes: in(24), Pickup: in(48), Repeat: true}).String()
 	}
 	c.farm, c.dairy, c.bees = open("Root Farm"), open("Village Dairy"), open("Hill & Dale")
 	c.day = "/sales/day/" + c.farm
@@ -415,7 +415,7 @@ func TestRepeatingOrderGoesByItsPickupDay(t *testing.T) {
 	want(10)
 
 	ana.Does(orders.OpenOrder{SupplierFile: orders.SupplierFile{Supplier: "Root Farm"}, Repeat: true,
-		Closes: day(3) + " 12:00", Pickup: day(4) + " 17:00"})
+		Closes: day(3) + " 12:00", Pickup: day(4) + " 17:00", ByPickup: new(false)})
 	edit() // a series from a script, or an earlier release
 	want(4)
 }

@@ -17,6 +17,35 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
+func TestOrderStartsWithTheTermsOfThePreviousOne(t *testing.T) {
+	_, house, _ := nodetest.Willow(t, true)
+	nodetest.Decide([]string{"fund:Garden,5 euro"}, house)
+	house.Does(orders.OpenOrder{
+		SupplierFile: webtest.SupplierFile(webtest.MillList), Markup: "5", Minimum: "20", Fund: "Garden",
+	})
+	first := webtest.LatestOrder(house)
+	want := func(when string, markup, minimum int64, sameFund bool) {
+		t.Helper()
+		o := webtest.LatestOrder(house)
+		if o.Markup != markup || o.Minimum != minimum || (o.Fund == first.Fund) != sameFund {
+			t.Errorf("%s, the markup is %d, the minimum %d and the fund %v", when, o.Markup, o.Minimum, o.Fund)
+		}
+	}
+	mill := orders.SupplierFile{Supplier: "Mill Farm"}
+	house.Does(orders.OpenOrder{SupplierFile: mill})
+	want("without terms", 50_000, 2000, true)
+	house.Does(orders.OpenOrder{SupplierFile: mill, Minimum: "0"})
+	want("with a minimum of 0", 50_000, 0, true)
+
+	ana, at := webtest.OpenAsMember(t, house), "/orders/new?supplier="+first.Supplier.String()
+	form, _ := webtest.FillForm(t, at, ana.Get(at), "open")
+	ana.Submit(form)
+	want("from the unchanged form", 50_000, 0, true)
+	form, _ = webtest.FillForm(t, at, ana.Get(at), "open", "markup", "", "fund", "")
+	ana.Submit(form)
+	want("from the emptied form", 0, 0, false)
+}
+
 // TestWhateverOpensAnOrderCanBeEdited compares the records, the commands and the forms. The supplier and its unit are
 // what the baskets are for, and articles have corrections of their own.
 func TestWhateverOpensAnOrderCanBeEdited(t *testing.T) {

@@ -127,8 +127,8 @@ func editOrder(r *kit.Request) (string, error) {
 		cmd.Every = changed("every")
 	}
 	cmd.Once = r.Typed("scope") == "once"
-	cmd.ByPickup = (!cmd.Once && (cmd.Title != nil || cmd.Repeat != nil || r.Typed("scope") == "all")) ||
-		cmd.Pickup != nil
+	changesSeries := !cmd.Once && (cmd.Title != nil || cmd.Repeat != nil || r.Typed("scope") == "all")
+	cmd.ByPickup = new(changesSeries || cmd.Pickup != nil)
 	if cmd.Once && cmd.Markup != nil {
 		return changeOrder(r, cmd, r.Say("The order is updated. Later orders keep the previous markup."))
 	}

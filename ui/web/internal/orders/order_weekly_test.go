@@ -13,11 +13,12 @@ import (
 	"coop/ui/web/internal/webtest"
 )
 
-// openWeeklyOrder opens a repeating order, and returns its ID and its pickup day.
+// openWeeklyOrder opens a repeating order without a day in its title, and returns its ID and its pickup day.
 func openWeeklyOrder(ana, bo *nodetest.House) (id, day string) {
 	day = ana.Now().AddDate(0, 0, 4).Format("2006-01-02")
 	id = ana.Does(orders.OpenOrder{SupplierFile: webtest.SupplierFile(webtest.MillList), Title: "Groceries", Repeat: true,
-		Closes: ana.Now().AddDate(0, 0, 2).Format("2006-01-02") + " 18:00", Pickup: day + " 16:00"}).String()
+		Closes: ana.Now().AddDate(0, 0, 2).Format("2006-01-02") + " 18:00", Pickup: day + " 16:00",
+		ByPickup: new(false)}).String()
 	nodetest.AwaitSame(ana, bo)
 	return id, day
 }
@@ -60,7 +61,7 @@ func TestStaleOrderFormKeepsOtherChanges(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	f := webtest.FormTrial{User: webtest.OpenAsMember(t, ana), T: t, Covered: map[string]bool{}}
 	id, _ := openWeeklyOrder(ana, others[0])
-	ana.Does(orders.EditOrder{Order: id, Title: new("Dry goods")})
+	ana.Does(orders.EditOrder{Order: id, Title: new("Dry goods"), ByPickup: new(false)})
 	f.Post("/orders/"+id+"/edit", "do", "edit", "once", api.NewToken(), "title", "Groceries",
 		"shown-title", "Groceries", "note", "Bring bags", "shown-note", "")
 	if o := webtest.LatestOrder(ana); o.Title != "Dry goods" || o.Note != "Bring bags" || o.ClosesAt == 0 {
