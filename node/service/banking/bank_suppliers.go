@@ -14,7 +14,7 @@ import (
 // askToPay names the approved debt, and what the supplier is owed in addition once that is reviewed.
 func askToPay(v *view.View, debt debts.SupplierDebt) *reason.Reason {
 	held := reason.Amount{Unit: debt.Amount.Unit}
-	held.N, _ = debts.UnapprovedIn(v, ledger.AccountKey{Unit: held.Unit, Owner: debt.Supplier})
+	held.N = debts.UnapprovedIn(v, ledger.AccountKey{Unit: held.Unit, Owner: debt.Supplier})
 	if held.N > 0 {
 		return reason.New("task/review-supplier", debt.Supplier, debt.Amount, held)
 	}

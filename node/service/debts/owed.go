@@ -43,7 +43,8 @@ type OwedCache struct {
 	byAccount map[ledger.AccountKey][]Owed
 	runs      map[ledger.AccountKey]*debtRuns
 	stretches map[stretch][]*candidate
-	unpaid    []Unpaid // nil until it is needed
+	unpaid    []Unpaid // see [OwedCache.CountsTwice]; nil until it is needed
+	allUnpaid []Unpaid // see [OwedCache.AllUnpaid]; nil until it is needed
 	duesLines *bool    // see [OwedCache.hasDuesLines]
 
 	awaited map[ledger.AccountKey][]allowance.Cost // see [OwedCache.awaitedCosts]
@@ -51,9 +52,13 @@ type OwedCache struct {
 	approvals *approvals // nil until it is needed
 }
 
-// OwedCacheOf returns the cache that a view keeps for its state.
+// OwedCacheOf returns the cache for a view's state. Later views share it until the state changes.
 func OwedCacheOf(v *view.View) *OwedCache {
-	return view.Memo(v, func() *OwedCache { return new(OwedCache) })
+	create := func() *OwedCache { return new(OwedCache) }
+	if v.Cache == nil {
+		return view.Memo(v, create)
+	}
+	return view.Derive(v, "debts", v.Coop.Changed(), create)
 }
 
 // In returns the debts in a supplier's account since it was last settled, or the claims in a person's, oldest first.

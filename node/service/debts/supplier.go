@@ -39,8 +39,7 @@ func SupplierDebts(v *view.View) (all []SupplierDebt) {
 		}
 		owed := ApprovedDebt(v, k)
 		if hasSoldTo(s, k.Owner) {
-			_, posted := UnapprovedIn(v, k)
-			owed = max(owed-WrittenOff(s, k), UnpaidPurchases(s, k)-posted)
+			owed = max(owed-WrittenOff(s, k), UnpaidPurchases(s, k)-postedUnapproved(v, k))
 		}
 		if owed > 0 {
 			all = append(all, SupplierDebt{k.Owner, reason.Amount{N: owed, Unit: k.Unit}})

@@ -50,7 +50,7 @@ func ApprovedDebt(v *view.View, k ledger.AccountKey) int64 {
 	if !slices.Contains(approvalsOf(v).accounts, k) {
 		return v.State.Ledger.Account(k).Balance
 	}
-	unapproved, _ := UnapprovedIn(v, k)
+	unapproved := UnapprovedIn(v, k)
 	return OwedCacheOf(v).OwedTo(v.State, k) - unapproved
 }
 
@@ -99,22 +99,31 @@ func lackingApproval(s *coop.State, costs []allowance.Cost) (accounts []ledger.A
 	return accounts, causes
 }
 
-// UnapprovedIn sums [Unapproved] for one account, as a positive amount. posted is the part that its balance includes.
-func UnapprovedIn(v *view.View, k ledger.AccountKey) (sum, posted int64) {
+// UnapprovedIn sums [Unapproved] for one account, as a positive amount.
+func UnapprovedIn(v *view.View, k ledger.AccountKey) (sum int64) {
+	for _, u := range Unapproved(v) {
+		if u.Party == k.Owner && u.Unit == k.Unit {
+			sum -= u.Left
+		}
+	}
+	return sum
+}
+
+// postedUnapproved returns the part of [UnapprovedIn] that the account's balance includes.
+func postedUnapproved(v *view.View, k ledger.AccountKey) (sum int64) {
 	for _, u := range Unapproved(v) {
 		if u.Party != k.Owner || u.Unit != k.Unit {
 			continue
 		}
-		sum -= u.Left
-		left := -u.Left
+		posted := -u.Left
 		for c := range v.State.Allowances.Unposted(u.ID, k.Owner) {
 			if c.Status == allowance.Waiting { // a declined cost is no part of the debt
-				left -= c.Amount
+				posted -= c.Amount
 			}
 		}
-		posted += max(0, left)
+		sum += max(0, posted)
 	}
-	return sum, posted
+	return sum
 }
 
 // IsUnapproved reports whether an invoice or an order is among [Unapproved].

@@ -50,11 +50,18 @@ func (u Unpaid) MayBePaidBetween(first, last bank.Day) bool {
 }
 
 // AllUnpaid returns everything that is waiting for a bank line, oldest first.
-func AllUnpaid(s *coop.State) []Unpaid { return new(OwedCache).AllUnpaid(s) }
+func AllUnpaid(s *coop.State) []Unpaid { return new(OwedCache).findUnpaid(s) }
 
-// AllUnpaid is like the function [AllUnpaid], and keeps the suppliers' debts for further questions.
+// AllUnpaid is like the function [AllUnpaid]. The caller must not change the result.
 func (c *OwedCache) AllUnpaid(s *coop.State) []Unpaid {
-	all := slices.Concat(c.UnpaidOfSuppliers(s), UnpaidSales(s), unpaidOfPeople(s), AllUnpaidDues(s), UnpaidWages(s))
+	if c.allUnpaid == nil {
+		c.allUnpaid = append([]Unpaid{}, c.findUnpaid(s)...)
+	}
+	return c.allUnpaid
+}
+
+func (c *OwedCache) findUnpaid(s *coop.State) []Unpaid {
+	all := slices.Concat(c.UnpaidOfSuppliers(s), UnpaidSales(s), unpaidOfPeople(s), AllUnpaidDues(s), c.UnpaidWages(s))
 	for _, u := range claimsBeyondPayouts(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
 		m, _ := s.People.Members.Get(u.Party)

@@ -119,11 +119,11 @@ func UnnamedPay(s *coop.State, k ledger.AccountKey, day bank.Day) (all []bank.Ke
 }
 
 // UnpaidWages returns the transfers that booked pay lists still call for, oldest first within each account.
-func UnpaidWages(s *coop.State) (all []Unpaid) {
+func (c *OwedCache) UnpaidWages(s *coop.State) []Unpaid {
 	if s.Wages.Debts.Len() == 0 {
 		return nil
 	}
-	return new(OwedCache).unpaidOfOwners(s, ledger.OwnerPay)
+	return c.unpaidOfOwners(s, ledger.OwnerPay)
 }
 
 // DescribeWage names a worker's pay, or the payroll deductions, with the month.

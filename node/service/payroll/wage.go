@@ -64,7 +64,7 @@ func wageTasks(v *view.View) (list view.TaskList) {
 		}
 	}
 	asked := map[record.ID]bool{}
-	for _, u := range debts.UnpaidWages(s) {
+	for _, u := range debts.OwedCacheOf(v).UnpaidWages(s) {
 		m := year.MonthOf(u.Day)
 		if id := wage.ListID(m); u.Left < 0 && !asked[id] && s.Wages.Booked.Has(id) {
 			asked[id] = true

@@ -68,10 +68,8 @@ type (
 	}
 )
 
-// allUnpaid is [debts.AllUnpaid], once for each view. The caller must not modify the result.
 func allUnpaid(pr *api.Presenter) []debts.Unpaid {
-	type unpaid []debts.Unpaid
-	return view.Memo(pr.View, func() unpaid { return debts.OwedCacheOf(pr.View).AllUnpaid(pr.State) })
+	return debts.OwedCacheOf(pr.View).AllUnpaid(pr.State)
 }
 
 func listUnpaid(pr *api.Presenter, _ api.Nothing) (UnpaidResponse, error) {

@@ -156,7 +156,7 @@ func PaidWorkers(pr *api.Presenter) []api.Who {
 
 // wageTransfers returns what the committed pay lists still call for.
 func wageTransfers(pr *api.Presenter) (all []Unpaid) {
-	for _, u := range debts.UnpaidWages(pr.State) {
+	for _, u := range debts.OwedCacheOf(pr.View).UnpaidWages(pr.State) {
 		if debt, _ := pr.State.Committed.Wages.Debts.Get(u.ID); u.Left < 0 && debt.Amount == -u.Total {
 			all = append(all, presentUnpaid(pr, u))
 		}

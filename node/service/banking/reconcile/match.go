@@ -80,7 +80,7 @@ func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 	m.owedOnly = map[int64]record.ID{}
 	m.dues = sync.OnceValue(m.indexDues)
 	m.unpaid = sync.OnceValue(func() []debts.Unpaid { return debts.AllUnpaid(s) })
-	m.wages = sync.OnceValue(func() []debts.Unpaid { return debts.UnpaidWages(s) })
+	m.wages = sync.OnceValue(func() []debts.Unpaid { return new(debts.OwedCache).UnpaidWages(s) })
 	for id := range s.People.Members.All() {
 		m.people[referencePayload(id)] = id
 		for start := Reference(id); len(start) > shortestCut; {

@@ -43,13 +43,19 @@ type bankBase struct {
 	notesFor   func(payments ...record.ID) booksapi.BankNotesResponse
 }
 
+// newBankForm is [newBankBase] for a page on which a counter-account is chosen.
+func newBankForm(pr *api.Presenter, r *kit.Request) (bankBase, error) {
+	d, err := newBankBase(pr, r)
+	if bank.SignersOf(pr.State.People).May(pr.Me.ID) {
+		d.Unpaid = booksapi.UnpaidChoices(pr)
+	}
+	return d, err
+}
+
 func newBankBase(pr *api.Presenter, r *kit.Request) (d bankBase, err error) {
 	d = bankBase{translator: r.Translator, suspense: bank.SuspenseID(pr.State.People.Coop), Others: counterAccounts(pr)}
 	d.treasury = pr.State.People.Coop
 	d.Chart = booksapi.Categories(pr)
-	if bank.SignersOf(pr.State.People).May(pr.Me.ID) {
-		d.Unpaid = booksapi.UnpaidChoices(pr)
-	}
 	for code := range pr.State.Books.Classes.All() {
 		d.ShareClasses = append(d.ShareClasses, string(code))
 	}
@@ -146,7 +152,6 @@ func showBank(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	d := bankPage{bankBase: base, Bills: map[record.ID][]booksapi.Unpaid{}}
 	d.Payouts = d.PayoutsToSend()
-	d.Unpaid = nil
 	unpaid, err := booksapi.UnpaidRoute.Answer(pr, api.Nothing{})
 	for _, u := range slices.Concat(unpaid.Unpaid, unpaid.Dues, unpaid.Wages) {
 		d.place(u)
@@ -209,7 +214,7 @@ func (d bankAccountPage) AnyConfirmable() bool {
 
 func newBankAccountPage(pr *api.Presenter, r *kit.Request, page api.Page) (d bankAccountPage, err error) {
 	d.Today = r.Today()
-	if d.bankBase, err = newBankBase(pr, r); err != nil {
+	if d.bankBase, err = newBankForm(pr, r); err != nil {
 		return d, err
 	}
 	d.BankEntriesResponse, err = booksapi.BankEntriesRoute.Answer(pr,

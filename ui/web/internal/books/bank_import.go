@@ -39,7 +39,7 @@ type bankImportPage struct {
 
 func showBankImport(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	var d bankImportPage
-	d.bankBase, err = newBankBase(pr, r)
+	d.bankBase, err = newBankForm(pr, r)
 	d.statementUpload, _ = r.Result.(statementUpload)
 	if d.Preview != nil {
 		for _, l := range d.Preview.Lines {

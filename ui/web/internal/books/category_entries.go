@@ -70,7 +70,7 @@ func (d bookEntryPage) Assignment(c categoryChoice) purposeChoice {
 
 func showBookEntry(pr *api.Presenter, r *kit.Request) (_ kit.Page, err error) {
 	var d bookEntryPage
-	if d.bankBase, err = newBankBase(pr, r); err != nil {
+	if d.bankBase, err = newBankForm(pr, r); err != nil {
 		return kit.Page{}, err
 	}
 	d.Entry, err = booksapi.BookEntryRoute.Answer(pr, api.IDRequest{ID: r.PathValue("id")})
