@@ -47,15 +47,21 @@ func FindCost(s *coop.State, typed string) (allowance.Cost, error) {
 }
 
 // costsToReview returns the costs with a status that the user may approve, newest first.
-func costsToReview(v *view.View, status allowance.Status) []allowance.Cost {
-	all := slices.Collect(v.State.Allowances.Unreviewed())
-	if len(all) == 0 {
+func costsToReview(v *view.View, status allowance.Status) (all []allowance.Cost) {
+	costs := &v.State.Allowances
+	open := view.Derive(v, "unreviewed costs", costs.Costs.Identity(), func() []allowance.Cost {
+		return slices.Collect(costs.Unreviewed())
+	})
+	if len(open) == 0 {
 		return nil
 	}
 	reviewers := allowance.ReviewersOf(v.State.People)
-	return slices.DeleteFunc(all, func(c allowance.Cost) bool {
-		return c.Status != status || !reviewers.MayApprove(c, v.Me.ID)
-	})
+	for _, c := range open {
+		if c.Status == status && reviewers.MayApprove(c, v.Me.ID) {
+			all = append(all, c)
+		}
+	}
+	return all
 }
 
 // CostPurpose says what a cost is for.
@@ -123,7 +129,10 @@ func AllowanceWarning(v *view.View, unit string, amount int64) *reason.Reason {
 }
 
 func approveCostTasks(v *view.View) (list view.TaskList) {
-	for _, c := range slices.Backward(costsToReview(v, allowance.Waiting)) {
+	const maxDescribed = 50 // every page computes the tasks
+	costs := costsToReview(v, allowance.Waiting)
+	list.Hidden = max(0, len(costs)-maxDescribed)
+	for _, c := range slices.Backward(costs[list.Hidden:]) {
 		what := reason.New("task/approve-cost", CostAmount(c), CostPurpose(v, c), c.By, c.ID)
 		if c.By == v.Me.ID {
 			what = reason.New("task/approve-own-cost", CostAmount(c), CostPurpose(v, c))

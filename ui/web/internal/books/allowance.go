@@ -42,7 +42,11 @@ type costsPage struct {
 	Approvable              string // the spent costs that the user may approve, separated by spaces
 	HasTakenBack            bool   // whether Spent leaves out costs of which nothing remains
 	Next                    string
+	NextWaiting             string // the ID of the first waiting cost after those of this page
 }
+
+// maxShownWaiting limits the waiting costs on one page. Each has two forms.
+const maxShownWaiting = 50
 
 type costRow struct {
 	booksapi.Cost
@@ -77,13 +81,11 @@ func showCosts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	open, err := booksapi.CostsRoute.Whole(pr, booksapi.CostsRequest{Open: true})
 	all, laterErr := booksapi.CostsRoute.Answer(pr, booksapi.CostsRequest{Page: api.Page{After: r.Query("after")}})
 	d, shown := costsPage{Allowances: open.Allowances, Next: all.Next}, map[record.ID]string{}
-	for _, c := range slices.Concat(open.Costs, all.Costs) {
-		shown[c.ID] = kit.Shown(pr, c.ID)
-	}
+	var waiting []booksapi.Cost
 	for _, c := range open.Costs {
 		switch {
 		case c.Status == "waiting":
-			d.Waiting = append(d.Waiting, waitingCostRow(pr, c))
+			waiting = append(waiting, c)
 			continue
 		case c.Remaining != "" && !kit.IsNonzero(c.Remaining):
 			d.HasTakenBack = true
@@ -91,16 +93,34 @@ func showCosts(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 			d.Spent = append(d.Spent, costRow{Cost: c, Changed: changedInvoice(pr, c)})
 		}
 		if c.MayApprove {
-			d.Approvable += shown[c.ID] + " "
+			d.Approvable += kit.Shown(pr, c.ID) + " "
 		}
 	}
+	d.listWaiting(pr, waiting, r.Query("waiting"))
 	for _, c := range all.Costs {
 		if c.Reviewer != nil {
 			d.Earlier = append(d.Earlier, costRow{Cost: c})
 		}
 	}
+	for _, c := range slices.Concat(d.Waiting, d.Earlier) {
+		shown[c.ID] = kit.Shown(pr, c.ID)
+	}
 	out := kit.Page{Template: "costs", Title: "Costs and credit notes", Data: d, Live: "costs", Related: shown}
 	return out, cmp.Or(err, laterErr)
+}
+
+// listWaiting lists one page of the waiting costs. It starts with the cost first, or else with the newest.
+func (d *costsPage) listWaiting(pr *api.Presenter, all []booksapi.Cost, first string) {
+	if i := slices.IndexFunc(all, func(c booksapi.Cost) bool { return c.ID.String() == first }); i > 0 {
+		all = all[i:]
+	}
+	if len(all) > maxShownWaiting {
+		d.NextWaiting = all[maxShownWaiting].ID.String()
+		all = all[:maxShownWaiting]
+	}
+	for _, c := range all {
+		d.Waiting = append(d.Waiting, waitingCostRow(pr, c))
+	}
 }
 
 // approveCosts approves the costs that the page showed, so that a newer one is never approved unseen.

@@ -2,6 +2,9 @@ package books_test
 
 import (
 	"context"
+	"fmt"
+	"regexp"
+	"slices"
 	"testing"
 
 	"coop/internal/lab/nodetest"
@@ -49,6 +52,27 @@ func TestSoleMemberIsAskedToApproveHerOwnCosts(t *testing.T) {
 	webtest.WantText(t, home, "Approve €400.00 for", "Ana has used €30.00")
 	webtest.WantNoText(t, home, "Ana needs")
 	webtest.WantText(t, invoice, "€400.00 of this is booked only once you approve it")
+}
+
+func TestWaitingCostsComeInPages(t *testing.T) {
+	house := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	for i := range 52 {
+		house.Does(orders.BookInvoice{Party: "Hall Trust", New: i == 0, Total: fmt.Sprint(100 + i), Additional: true})
+	}
+	ana := webtest.OpenAsMember(t, house)
+	first := ana.Get("/books/costs")
+	webtest.WantText(t, first, "€151.00", "€102.00", "Show older")
+	webtest.WantNoText(t, first, "€101.00")
+
+	address := "/books/costs" + regexp.MustCompile(`\?waiting=\w+`).FindString(first)
+	second := ana.Get(address)
+	webtest.WantText(t, second, "€101.00", "€100.00")
+	webtest.WantNoText(t, second, "€102.00")
+	form, _ := webtest.FillForm(t, address, second, "approve")
+	ana.Submit(form)
+	if waiting := len(slices.Collect(house.See().State.Allowances.Unreviewed())); waiting != 51 {
+		t.Errorf("%d costs wait after an approval on the second page, want 51", waiting)
+	}
 }
 
 // allowancePages visits the page of costs for [TestPages].
