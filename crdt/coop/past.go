@@ -15,16 +15,20 @@ import (
 type Past struct {
 	*Coop
 	records []*record.Record
+
+	goal []record.ID // the IDs of the latest call of [Past.Recall]
+	next history.Ref // the record of the source with which that call would continue
 }
 
 // Recall makes p hold exactly the records ids of c and their ancestors. That replays them, so it costs as much as
-// rebuilding the caches, unless p already holds some of them and no others.
-func (p *Past) Recall(c *Coop, ids ...record.ID) error {
+// rebuilding the caches, unless p already holds some of them and no others. One call applies at most limit records,
+// so repeat it until it is done.
+func (p *Past) Recall(c *Coop, limit int, ids ...record.ID) (done bool, err error) {
 	var tips []history.Ref
 	for _, id := range ids {
 		ref, held := c.h.Find(id)
 		if !held {
-			return fmt.Errorf("coop: the record %s is not held", id.Short())
+			return false, fmt.Errorf("coop: the record %s is not held", id.Short())
 		}
 		tips = append(tips, ref)
 	}
@@ -35,22 +39,29 @@ func (p *Past) Recall(c *Coop, ids ...record.ID) error {
 		ref, held := c.h.Find(p.h.ID(head))
 		return !held || !wanted(ref)
 	}) {
-		p.records, p.Coop = nil, New(func(ref history.Ref) *record.Record { return p.records[ref] })
+		*p = Past{Coop: New(func(ref history.Ref) *record.Record { return p.records[ref] })}
 		p.findZone = c.findZone
 	}
-	for ref := range slices.Max(tips) + 1 {
-		if _, held := p.h.Find(c.h.ID(ref)); held || !wanted(ref) {
+	if !slices.Equal(p.goal, ids) {
+		p.goal = slices.Clone(ids)
+		p.next = 0
+	}
+	last := slices.Max(tips)
+	for ; p.next <= last && limit > 0; p.next++ {
+		if _, held := p.h.Find(c.h.ID(p.next)); held || !wanted(p.next) {
 			continue
 		}
-		r := c.load(ref)
+		limit--
+		r := c.load(p.next)
 		if document.Erasable(r.Kind) {
 			r = r.Erase()
 		}
 		p.records = append(p.records, r)
 		if _, _, err := p.Add(r); err != nil {
 			p.Coop = nil
-			return err
+			return false, err
 		}
 	}
-	return nil
+	p.settle()
+	return p.next > last, nil
 }

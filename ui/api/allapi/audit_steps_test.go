@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
+	"strings"
 	"testing"
 	"time"
 
@@ -90,4 +91,41 @@ func TestAuditFilesAreWrittenInStepsWhileTheNodeWorks(t *testing.T) {
 			t.Error(err)
 		}
 	})
+}
+
+func TestSignedMinutesAreReplayedInSteps(t *testing.T) {
+	tier.Long(t)
+	t.Parallel()
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	jam := market.AddListing{ListingFields: market.ListingFields{Kind: new("offer"), Title: new("Plum jam")}}
+	ana.Backfill(func(f *nodetest.Backfill) {
+		for range 2100 { // more than one step writes, and more than two replay
+			f.Do(ana.DataDir.Device(), jam)
+		}
+	})
+	meeting := ana.Does(decide.CallMeeting{
+		Title: "General meeting", Start: ana.Now().Add(-time.Hour).Format(time.RFC3339), Agenda: "The roof",
+		Secretary: "Bo",
+	}).String()
+	ana.Does(decide.SignMinutes{Meeting: meeting, Present: []string{"Ana", "Bo"}})
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	bo.Does(decide.SignMinutes{Meeting: meeting})
+	nodetest.AwaitSame(ana, bo)
+
+	pauses := 0
+	read := func() decideapi.MeetingMinutes {
+		pauses = 0
+		return answerInSteps(t, ana, decideapi.MeetingMinutesRoute, api.IDRequest{ID: meeting}, func() { pauses++ })
+	}
+	replayed := read()
+	withReplay := pauses
+	cached := read()
+	if withReplay != pauses+3 { // two before the first signature, and one after it
+		t.Errorf("the minutes paused %d times with their replay, and %d times without", withReplay, pauses)
+	}
+	if replayed.Markdown != cached.Markdown || !strings.Contains(replayed.Markdown, "The roof") {
+		t.Errorf("the minutes are\n%s\nand then\n%s", replayed.Markdown, cached.Markdown)
+	}
 }

@@ -4,21 +4,15 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
-	"coop/crdt/coop"
 	"coop/crdt/document"
-	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/proposal"
-	"coop/node/service"
 	"coop/node/service/decide"
-	"coop/node/view"
 	"coop/ui/api"
-	"coop/ui/words"
 )
 
 // minutesCopy is the text of a meeting's minutes in one state of the co-op.
@@ -104,115 +98,6 @@ func (p *pollCopy) dateStatus(then *api.Presenter) {
 		_, closing, _ := decide.ItemTimes(then.View, row)
 		addMinutesFact(then, &p.part, label, then.Label(reason.New("room/was-provisional", dateAndTime(then, closing))))
 	}
-}
-
-// signedCopies caches the signed part of minutes, which takes a replay to work out and never changes.
-var signedCopies = struct {
-	sync.Mutex
-	all map[signedKey]minutesCopy
-}{all: map[signedKey]minutesCopy{}}
-
-const maxSignedCopies = 512
-
-type signedKey struct {
-	signatures [2]record.ID
-	language   *words.Language
-	zone       *time.Location
-}
-
-func signedKeyOf(pr *api.Presenter, m meeting.Meeting) signedKey {
-	key := signedKey{language: pr.Language, zone: time.Local}
-	for i, s := range m.Signatures[len(m.Signatures)-2:] {
-		key.signatures[i] = s.Record
-	}
-	slices.SortFunc(key.signatures[:], func(a, b record.ID) int {
-		h := pr.Coop.History()
-		return cmp.Or(cmp.Compare(h.At(refOf(pr, a)).Depth, h.At(refOf(pr, b)).Depth), a.Compare(b))
-	})
-	return key
-}
-
-func refOf(pr *api.Presenter, id record.ID) history.Ref {
-	ref, _ := pr.Coop.History().Find(id)
-	return ref
-}
-
-// signedMinutes returns the final minutes of m as its signers saw them. The replay also yields those of the earlier
-// meetings on its way, so that an export of all minutes needs only one.
-func signedMinutes(pr *api.Presenter, m meeting.Meeting) (signed minutesCopy, err error) {
-	signedCopies.Lock()
-	defer signedCopies.Unlock()
-	if signed, ok := signedCopies.all[signedKeyOf(pr, m)]; ok {
-		return signed, nil
-	}
-	chain := []meeting.Meeting{m}
-	for earlier := range pr.State.Meetings.Newest() {
-		next := refOf(pr, signedKeyOf(pr, chain[len(chain)-1]).signatures[0])
-		follows := func(s meeting.Signature) bool {
-			ref := refOf(pr, s.Record)
-			return ref == next || !pr.Coop.History().InPast(ref, next)
-		}
-		if earlier.Final && !slices.ContainsFunc(earlier.Signatures, follows) && len(chain) < maxSignedCopies/2 {
-			chain = append(chain, earlier)
-		}
-	}
-	if len(signedCopies.all)+len(chain) > maxSignedCopies {
-		clear(signedCopies.all)
-	}
-	var past coop.Past
-	for _, m := range slices.Backward(chain) {
-		key := signedKeyOf(pr, m)
-		if _, ok := signedCopies.all[key]; ok {
-			continue
-		}
-		if signed, err = recallMinutes(pr, &past, m.ID, key.signatures); err != nil {
-			return signed, err
-		}
-		signedCopies.all[key] = signed
-	}
-	return signed, nil
-}
-
-// recallMinutes reads only the two signatures and their ancestors. If a poll had other votes at the second signature,
-// it appears as it was at the first.
-func recallMinutes(pr *api.Presenter, past *coop.Past, id record.ID, signatures [2]record.ID) (minutesCopy, error) {
-	first, err := minutesAt(pr, past, id, signatures[0])
-	if err != nil {
-		return first, err
-	}
-	signed, err := minutesAt(pr, past, id, signatures[:]...)
-	for i, p := range first.polls {
-		if later, ok := signed.poll(p.id); ok && later.votes == p.votes {
-			first.polls[i] = later
-		}
-	}
-	signed.polls = first.polls
-	return signed, err
-}
-
-// minutesAt returns the minutes of a meeting from some signatures and their ancestors, at the time of the last.
-func minutesAt(pr *api.Presenter, past *coop.Past, id record.ID, signatures ...record.ID) (minutesCopy, error) {
-	if err := past.Recall(pr.Coop, signatures...); err != nil {
-		return minutesCopy{}, err
-	}
-	v := &view.View{
-		Subjects: service.Subjects, Coop: past.Coop, State: past.State(), Load: past.Record,
-		Now: time.UnixMilli(pr.RecordTime(signatures[len(signatures)-1])),
-	}
-	v.HasPhoto = func(record.ID) bool { return false }
-	then := api.NewPresenter(v, words.Speaker{Language: pr.Language})
-	m, err := MeetingOutline(then, api.IDRequest{ID: id.String()})
-	if err != nil {
-		return minutesCopy{}, err
-	}
-	c := currentMinutes(then, m)
-	pending := then.Label(reason.New("meeting/poll-pending")) // says nothing about what was signed
-	for i := range c.polls {
-		c.polls[i].dateStatus(then)
-		facts := &c.polls[i].part.Facts
-		*facts = slices.DeleteFunc(*facts, func(f MinutesFact) bool { return f.Value == pending })
-	}
-	return c, nil
 }
 
 // minutesAddenda returns, oldest first, the results that differ from the signed ones, and the officers' corrections.
