@@ -71,8 +71,8 @@ func (b Books) lateBookedTax() (all []LateTax) {
 				c.Day = cmp.Or(b.recoveredOn(v), c.Day)
 			}
 		}
-		c.Paying = tax == 0 && b.paysTaxed(p, booking)
 		if isLate && c.Day < date.Counts {
+			c.Paying = tax == 0 && b.paysTaxed(p, booking)
 			all = append(all, c)
 		}
 	}

@@ -84,7 +84,7 @@ func (b Books) Tax(first, last bank.Day, paid PaidByDay, local *time.Location) T
 		}
 	}
 	r.Unpaid, _ = b.OpenSales(last, local)
-	r.InIncome, r.InSpending = b.unmovedTax(dayRange{b.acts.Invoices.Tax().From, last})
+	r.InIncome, r.InSpending = b.UnmovedTax(last, local)
 	r.Owed = -b.balances(endOfTime)[b.categoryAccount(category.TaxOffice)]
 	return r
 }
@@ -261,9 +261,11 @@ func (b Books) goodsTaxes(during dayRange, basis saleBasis) []invoice.Taxed {
 	return s.taxes()
 }
 
-// unmovedTax returns [Tax.InIncome] and [Tax.InSpending]. Entries that await their second signature count as moved,
-// and one after the last day has moved everything before it.
-func (b Books) unmovedTax(during dayRange) (inIncome, inSpending int64) {
+// UnmovedTax returns [Tax.InIncome] and [Tax.InSpending] through a day. Entries that await their second signature
+// count as moved, and one after the last day has moved everything before it.
+func (b Books) UnmovedTax(last bank.Day, local *time.Location) (inIncome, inSpending int64) {
+	b.zone = local
+	during := dayRange{b.acts.Invoices.Tax().From, last}
 	left := map[category.Code]int64{} // as a debit of the tax
 	for _, t := range b.goodsTaxes(during, b.paidThrough) {
 		left[category.Sales] -= t.Tax

@@ -65,8 +65,9 @@ type review struct {
 
 // Unusual returns a year's confirmed entries that have a [Flag], oldest first.
 func Unusual(s *coop.State, unit string, y year.Year) (found []Finding) {
-	r, entries := review{s, map[kind][]int64{}, map[transfer]Entry{}}, BooksOf(s.Committed, unit).entries(y)
-	for e := range entries {
+	r := review{s, map[kind][]int64{}, map[transfer]Entry{}}
+	entries := slices.Collect(BooksOf(s.Committed, unit).entries(y))
+	for _, e := range entries {
 		if e.Postings != nil {
 			r.amounts[e.kind()] = append(r.amounts[e.kind()], e.Amount)
 		}
@@ -74,7 +75,7 @@ func Unusual(s *coop.State, unit string, y year.Year) (found []Finding) {
 	for _, amounts := range r.amounts {
 		slices.Sort(amounts)
 	}
-	for e := range entries {
+	for _, e := range entries {
 		if flags := r.check(e); flags != nil {
 			found = append(found, Finding{e, flags})
 		}

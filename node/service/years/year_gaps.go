@@ -21,7 +21,6 @@ import (
 	"coop/node/service/debts"
 	"coop/node/service/orders"
 	"coop/node/service/payroll"
-	"coop/node/service/tax"
 	"coop/node/service/work"
 	"coop/node/view"
 )
@@ -300,15 +299,8 @@ func unbookedTax(v *view.View, unit string, y year.Year) int64 {
 	if from := v.State.Invoices.Tax().From; from == 0 || from > y.LastDay() {
 		return 0
 	}
-	books := tax.NewBooks(v, unit)
-	days := invoice.ReturnDays{Unit: unit, First: y.LastDay(), Last: y.LastDay()}
-	for _, r := range books.Returns {
-		if r.Filed.Days.First <= days.Last {
-			days.ByPayment = r.Filed.Days.ByPayment
-		}
-	}
-	r := books.Report(days)
-	return r.InIncome - r.InSpending
+	inIncome, inSpending := report.BooksOf(&v.State.Acts, unit).UnmovedTax(y.LastDay(), view.ZoneOf(v.State.People))
+	return inIncome - inSpending
 }
 
 // GapPay is the kind of [Gap] for a month whose pay is not booked.
@@ -319,9 +311,12 @@ func wageGaps(v *view.View, y year.Year) (gaps []Gap) {
 		gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay", view.MonthName(m))})
 	}
 	for m := y.First; m < y.Until; m++ {
-		if v.State.Wages.Booked.Has(wage.ListID(m)) && payroll.NewPayList(v, m).LacksHours() {
+		if !v.State.Wages.Booked.Has(wage.ListID(m)) {
+			continue
+		}
+		if list := payroll.NewPayList(v, m); list.LacksHours() {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-hours", view.MonthName(m))})
-		} else if v.State.Wages.Booked.Has(wage.ListID(m)) && payroll.NewPayList(v, m).HasHoursAfter(y.LastDay()) {
+		} else if list.HasHoursAfter(y.LastDay()) {
 			gaps = append(gaps, Gap{Kind: GapPay, What: reason.New("gap/pay-moved", view.MonthName(m))})
 		}
 	}
