@@ -87,6 +87,17 @@ func (s *State) PurposeOf(e Entry) Purpose {
 	return p
 }
 
+// Absences iterates over the entries that are or were an absence. It may repeat one.
+func (s *State) Absences() iter.Seq[record.ID] {
+	return func(yield func(record.ID) bool) {
+		for key, p := range s.purposes.All() {
+			if p.Kind.Absent() && !yield(key.Under) {
+				return
+			}
+		}
+	}
+}
+
 // RowOf returns an entry as a row.
 func (s *State) RowOf(e Entry) Row {
 	p := s.PurposeOf(e)

@@ -221,9 +221,9 @@ func listInvoices(pr *api.Presenter, q InvoicesRequest) (out InvoicesResponse, e
 		}
 		all = pr.State.Invoices.Of(o.ID)
 	}
-	words := strings.Fields(q.Search)
+	hasWords := invoiceMatcher(pr, strings.Fields(q.Search))
 	matching := api.Filter(all, func(in invoice.Invoice) bool {
-		return (q.Supplier == "" || in.Supplier == supplier) && invoiceHas(pr, in, words)
+		return (q.Supplier == "" || in.Supplier == supplier) && hasWords(in)
 	})
 	out.Invoices, out.Next, err = api.PageByRank(pr, q.Page, matching, debts.FindInvoice,
 		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID }, func(in invoice.Invoice) Invoice {
@@ -270,26 +270,37 @@ func unpaidParties(pr *api.Presenter, only record.ID) (all []PartyBalance) {
 	return all
 }
 
-// invoiceHas reports whether all words occur in an invoice. Separators in numbers make no difference.
-func invoiceHas(pr *api.Presenter, in invoice.Invoice, words []string) bool {
+// invoiceMatcher returns a test for whether all words occur in an invoice. Separators in numbers make no difference.
+func invoiceMatcher(pr *api.Presenter, words []string) func(invoice.Invoice) bool {
 	if len(words) == 0 {
+		return func(invoice.Invoice) bool { return true }
+	}
+	comparable := func(s string) string { return strings.ReplaceAll(text.Fold(s), ",", ".") }
+	folded := api.ConvertAll(words, comparable)
+	plain := api.ConvertAll(words, invoice.PlainNumber)
+	return func(in invoice.Invoice) bool {
+		texts := comparable(searchedInvoiceText(pr, in))
+		number := invoice.PlainNumber(in.Number)
+		for i := range words {
+			inNumber := plain[i] != "" && strings.Contains(number, plain[i])
+			if !inNumber && !strings.Contains(texts, folded[i]) {
+				return false
+			}
+		}
 		return true
 	}
-	supplier := view.NameOf(pr.State, in.Supplier)
+}
+
+func searchedInvoiceText(pr *api.Presenter, in invoice.Invoice) string {
 	attached, _ := pr.State.Attached.Get(in.Document)
-	texts := supplier + " " + in.Note + " " + in.Number + " " + pr.FormatAmount(in.Sum().Total, in.Unit) + " " +
+	total := pr.FormatAmount(in.Sum().Total, in.Unit)
+	texts := view.NameOf(pr.State, in.Supplier) + " " + in.Note + " " + in.Number + " " + total + " " +
 		attached.Description
 	for _, p := range in.Parts {
 		o, _ := pr.State.Orders.Orders.Get(p.Order)
 		texts += " " + o.Title
 	}
-	comparable := func(s string) string { return strings.ReplaceAll(text.Fold(s), ",", ".") }
-	texts = comparable(texts)
-	return !slices.ContainsFunc(words, func(word string) bool {
-		plain := invoice.PlainNumber(word)
-		inNumber := plain != "" && strings.Contains(invoice.PlainNumber(in.Number), plain)
-		return !inNumber && !strings.Contains(texts, comparable(word))
-	})
+	return texts
 }
 
 func getInvoice(pr *api.Presenter, q api.IDRequest) (InvoiceResponse, error) {

@@ -14,6 +14,7 @@ import (
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/node/service/decide"
+	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
 	"coop/ui/api/internal/ical"
@@ -148,18 +149,11 @@ func searchMeetings(pr *api.Presenter, words string) iter.Seq[meeting.Meeting] {
 // searchedTexts returns what members wrote in a meeting's notice and minutes. Final minutes have the signed text,
 // whatever has become of their draft.
 func searchedTexts(pr *api.Presenter, m meeting.Meeting) []string {
-	textAt := func(doc record.ID, version []record.ID) string {
-		if draft, ok := pr.State.Texts.Get(doc); ok && slices.Equal(version, pr.Coop.Library().Version(doc)) {
-			return draft.Text // which saves replaying its edits
-		}
-		text, _ := decide.MeetingText(pr.View, doc, version) // an unreadable text matches nothing
-		return text
-	}
 	minutes, _ := m.Latest()
 	if !m.Final {
 		minutes.Doc, minutes.Version = m.Doc, pr.Coop.Library().Version(m.Doc)
 	}
-	texts := []string{m.Title, m.Place, textAt(m.Doc, m.Agenda), textAt(minutes.Doc, minutes.Version)}
+	texts := []string{m.Title, m.Place, agendasOf(pr)[m.ID], searchedText(pr, minutes.Doc, minutes.Version)}
 	addenda, _ := pr.State.Meetings.Addenda.Get(m.ID)
 	for _, a := range addenda.Signed {
 		texts = append(texts, a.Text)
@@ -169,6 +163,26 @@ func searchedTexts(pr *api.Presenter, m meeting.Meeting) []string {
 		texts = append(texts, p.Title)
 	}
 	return texts
+}
+
+// agendasOf returns the agenda of each meeting. Minutes are written over it, so reading one replays edits.
+func agendasOf(pr *api.Presenter) map[record.ID]string {
+	meetings := pr.State.Meetings.Meetings
+	return view.Derive(pr.View, "agendas", meetings.Identity(), func() map[record.ID]string {
+		agendas := map[record.ID]string{}
+		for id, m := range meetings.All() {
+			agendas[id] = searchedText(pr, m.Doc, m.Agenda)
+		}
+		return agendas
+	})
+}
+
+func searchedText(pr *api.Presenter, doc record.ID, version []record.ID) string {
+	if draft, ok := pr.State.Texts.Get(doc); ok && slices.Equal(version, pr.Coop.Library().Version(doc)) {
+		return draft.Text // which saves replaying its edits
+	}
+	text, _ := decide.MeetingText(pr.View, doc, version) // an unreadable text matches nothing
+	return text
 }
 
 func presentMeetingSummary(pr *api.Presenter, m meeting.Meeting) MeetingSummary {
