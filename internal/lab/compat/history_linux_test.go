@@ -65,6 +65,7 @@ func (l *lab) copyHistory(source, home string) {
 		l.t.Fatalf("%v\n%s", err, out)
 	}
 	l.do(home, "device", "trust", "--yes")
+	l.do(home, "clock", "ok") // a kept folder may be weeks old
 }
 
 // applyingTime returns the least processor time of three starts without a cache.

@@ -70,15 +70,19 @@ func (c *Clock) time(name string, read func() bool) bool {
 		return false
 	}
 	var runs []time.Duration
-	for began := usage.CPU(); len(runs) < maxRuns && usage.CPU()-began < maxSpent; {
+	for spent := time.Duration(0); len(runs) < maxRuns && spent < maxSpent; spent += runs[len(runs)-1] {
 		before := usage.CPU()
 		if !read() {
 			return false
 		}
 		took := usage.CPU() - before
 		runs = append(runs, took)
-		if !c.isUsual && c.check(name, took) == nil { // only a baseline has to be exact
+		missed := c.check(name, took) != nil
+		if !c.isUsual && !missed { // only a baseline has to be exact
 			break
+		}
+		if missed && len(runs) == 1 {
+			runtime.GC() // a collection that earlier reads began would count towards every run
 		}
 	}
 	known := c.times[name]
