@@ -111,7 +111,7 @@ type (
 		Account  BankAccount   `json:"account"`
 		Waiting  []BankEntry   `json:"waiting"`  // oldest first; a disputed entry appears once for each signer
 		Posted   []BankEntry   `json:"posted"`   // newest first
-		Balances []BankBalance `json:"balances"` // the signed balances that are not reconciled yet
+		Balances []BankBalance `json:"balances"` // on the first page: the signed balances that are not reconciled yet
 		Next     string        `json:"next,omitempty"`
 
 		Imports []StatementImport `json:"imports,omitempty"` // the latest, on the first page
@@ -298,9 +298,9 @@ func listBankEntries(pr *api.Presenter, q BankEntriesRequest) (out BankEntriesRe
 		return seen > skip && out.Next == ""
 	}
 	for s := range accounts.BankSignatures(pr.View, a.Account) {
-		if s.Closing {
+		if s.Closing && skip == 0 {
 			out.Balances = append(out.Balances, describeBankBalance(pr, a, s))
-		} else if onPage() {
+		} else if !s.Closing && onPage() {
 			e := describeBankEntry(pr, a, s.Key, accounts.SignedPurpose(pr.View, s), s.Version)
 			e.ID = s.ID
 			e.Confirmable = s.Confirmable

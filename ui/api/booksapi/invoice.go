@@ -96,7 +96,7 @@ type (
 		Invoices []Invoice   `json:"invoices"`
 		Next     string      `json:"next,omitempty"`
 		Owed     *api.Amount `json:"owed,omitempty"` // the balance with the supplier, if one was selected
-		// the suppliers and customers whose balances are not zero, by name
+		// on the first page: the suppliers and customers whose balances are not zero, by name
 		Unpaid []PartyBalance `json:"unpaid,omitempty"`
 	}
 
@@ -212,7 +212,9 @@ func listInvoices(pr *api.Presenter, q InvoicesRequest) (out InvoicesResponse, e
 		}
 		supplier, out.Owed = s.ID, new(partyBalance(pr, s.ID, s.Unit).Amount)
 	}
-	out.Unpaid = unpaidParties(pr, supplier)
+	if q.After == "" {
+		out.Unpaid = unpaidParties(pr, supplier)
+	}
 	all := pr.State.Invoices.From(supplier)
 	if q.Order != "" {
 		o, err := orders.FindOrder(pr.State, q.Order)
