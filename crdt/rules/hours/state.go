@@ -114,6 +114,17 @@ func (s *State) Tables() []table.Any {
 // Of iterates over a person's entries, the one added last first. The zero ID selects all entries.
 func (s *State) Of(worker record.ID) iter.Seq[Entry] { return s.linked(s.all, worker) }
 
+// Before is like [State.Of], for the entries below a rank.
+func (s *State) Before(worker record.ID, rank int64) iter.Seq[Entry] {
+	return func(yield func(Entry) bool) {
+		for l := range s.all.Down(table.Link{Under: worker, Rank: rank}) {
+			if e, _ := s.Entries.Get(l.ID); l.Under != worker || !yield(e) {
+				return
+			}
+		}
+	}
+}
+
 // Unconfirmed iterates over the waiting entries, the one added last first.
 func (s *State) Unconfirmed() iter.Seq[Entry] { return s.linked(s.waiting, record.ID{}) }
 

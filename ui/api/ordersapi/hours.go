@@ -192,6 +192,8 @@ func listHours(pr *api.Presenter, q HoursRequest) (out HoursResponse, err error)
 		all = slices.Values(work.HoursToConfirm(pr.View))
 	} else if search != "" {
 		all = slices.Values(hoursThatMayHave(pr, search))
+	} else if last, unknown := work.FindHours(pr.State, q.After); unknown == nil {
+		all = pr.State.Hours.Before(only.worker, last.Rank)
 	}
 	if err != nil {
 		return out, err
