@@ -63,20 +63,23 @@ func (c *Clock) Command(name string, read func() bool) bool { return c.time("coo
 
 func (c *Clock) time(name string, read func() bool) bool {
 	const (
+		minRuns  = 2 // the first may fill a cache
 		maxRuns  = 3
-		maxSpent = 500 * time.Millisecond // after which no further run starts
+		maxSpent = 500 * time.Millisecond // after which no third run starts
 	)
 	if c.skipped != nil && c.skipped.MatchString(name) {
 		return false
 	}
 	var runs []time.Duration
-	for spent := time.Duration(0); len(runs) < maxRuns && spent < maxSpent; spent += runs[len(runs)-1] {
+	var spent time.Duration
+	for len(runs) < minRuns || (len(runs) < maxRuns && spent < maxSpent) {
 		before := usage.CPU()
 		if !read() {
 			return false
 		}
 		took := usage.CPU() - before
 		runs = append(runs, took)
+		spent += took
 		missed := c.check(name, took) != nil
 		if !c.isUsual && !missed { // only a baseline has to be exact
 			break
