@@ -32,10 +32,10 @@ func newEmptyHomeLab(t *testing.T) *homeLab {
 	return l
 }
 
-func newHomeLab(t *testing.T) *homeLab {
+func newHomeLab(t *testing.T, createFlags ...string) *homeLab {
 	l := newEmptyHomeLab(t)
 	l.ana = l.computerAt(l.hall)
-	l.ana.run("create", "--name", "Mill Street", "--as", "Ana", "--unit", "euro")
+	l.ana.run(append([]string{"create", "--name", "Mill Street", "--as", "Ana", "--unit", "euro"}, createFlags...)...)
 	l.ana.up(l.withDHT()...)
 	return l
 }

@@ -3,9 +3,11 @@ package main_test
 import (
 	"os/exec"
 	"slices"
+	"strconv"
 	"testing"
 
 	"coop/internal/lab/internet"
+	"coop/internal/lab/release"
 	"coop/internal/lab/tier"
 	"coop/node/keys"
 	"coop/ui/api"
@@ -17,7 +19,7 @@ func TestLastReleaseIsMetFromHome(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
 	program := releasedProgram(t)
-	l := newHomeLab(t)
+	l := newHomeLab(t, "--rules", strconv.Itoa(release.LastRules))
 	ana := l.ana
 	ana.run("up", "--from-home")
 	old := l.computerAt(l.Router(internet.Tracking))
@@ -38,7 +40,7 @@ func TestLastReleaseSyncsWithMembersAtHome(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
 	program := releasedProgram(t)
-	l := newHomeLab(t)
+	l := newHomeLab(t, "--rules", strconv.Itoa(release.LastRules))
 	ana, bo, old := l.ana, l.joinInHall("Bo"), l.computerAt(l.hall)
 	ana.run("up", "--from-home")
 	atOld := old.Capture()

@@ -2,6 +2,7 @@ package main_test
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -14,6 +15,8 @@ import (
 
 	"coop/internal/lab/machine"
 	"coop/internal/lab/nodetest"
+	"coop/internal/lab/release"
+	"coop/internal/lab/tier"
 )
 
 // The tests run in a network namespace of their own, which holds the shop's computer and the app's host. Each phone
@@ -34,6 +37,10 @@ func TestMain(m *testing.M) {
 		fetch := exec.Command("go", "list", "-deps", ".")
 		fetch.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 		_ = fetch.Run() // the build reports what is missing
+		flag.Parse()
+		if tier.Repeats() {
+			_ = release.DownloadLast() // for [releasedApp]
+		}
 
 		again := exec.Command("/proc/self/exe", os.Args[1:]...)
 		again.Stdout, again.Stderr, again.Env = os.Stdout, os.Stderr, append(os.Environ(), namespaceVariable+"=1")

@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"sync"
 	"testing"
 
 	"coop/cmd/phone/site"
@@ -19,7 +20,7 @@ import (
 func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	tier.Repetition(t)
 	t.Parallel()
-	ana, host := newShop(t), newAppHost(t)
+	ana, host := newShopWithRules(t, release.LastRules), newAppHost(t)
 	old, current := releasedApp(t), appFiles(t)
 	host.change(func() { host.files = old })
 	bo := newPhone(t, host)
@@ -45,8 +46,13 @@ func TestPhoneUpdateFromReleaseKeepsData(t *testing.T) {
 	bo.awaitSame(ana)
 }
 
+// buildingRelease lets one test build the released app, while the others wait for it.
+var buildingRelease sync.Mutex
+
 // releasedApp returns the files of the last release's app. It builds them on first use and keeps them in bin/releases.
 func releasedApp(t testing.TB) site.Files {
+	buildingRelease.Lock()
+	defer buildingRelease.Unlock()
 	commit, err := release.Last()
 	check(t, err)
 	out, err := filepath.Abs(filepath.Join(moduleRoot, "bin", "releases", "phone-"+commit))

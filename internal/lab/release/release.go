@@ -43,6 +43,9 @@ func Last() (string, error) {
 	return commit, err
 }
 
+// LastRules is the newest version of the rules that the [Last] release knows. It cannot join a co-op on later ones.
+const LastRules = 8
+
 // LastProgram returns the [Program] of the [Last] release.
 func LastProgram() (string, error) {
 	commit, err := Last()
@@ -67,6 +70,24 @@ func Extract(commit, dir string) error {
 		return err
 	}
 	_, err = run(dir, "tar", "-xf", archive)
+	return err
+}
+
+// DownloadLast fetches the modules of the [Last] release, so that it can be built without a network.
+func DownloadLast() error {
+	commit, err := Last()
+	if err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "coop-release")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	if err := Extract(commit, dir); err != nil {
+		return err
+	}
+	_, err = run(dir, "go", "mod", "download")
 	return err
 }
 

@@ -28,10 +28,13 @@ func Long(t testing.TB) {
 // runs it, and "make check" does not. The call must be the test's first statement, or be in a subtest of a long test.
 func Repetition(t testing.TB) {
 	t.Helper()
-	if !selected() || os.Getenv(NoRepetitions) != "" {
+	if !Repeats() {
 		t.Skip(`repetition: name it with -run, or use "make sweep"`)
 	}
 }
+
+// Repeats reports whether this run may include a [Repetition]. The flags must have been parsed.
+func Repeats() bool { return selected() && os.Getenv(NoRepetitions) == "" }
 
 // Race marks a test that "make sweep" repeats under the race detector, in a package that is too slow to run there as
 // a whole. It does not change the test's tier.
