@@ -165,7 +165,9 @@ func (u *desktopUser) editDraft(browser context.Context, program, draft string) 
 	tab, end := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
 	u.t.Cleanup(end)
 	w := &typist{browserTab: &browserTab{t: u.t, tab: tab, host: address.Host}}
-	w.do(chromedp.EmulateViewport(1280, 900), chromedp.Navigate(address.String()))
+	// A tab ends with the context of its first action, so that must have no timeout.
+	check(u.t, chromedp.Do(tab, chromedp.EmulateViewport(1280, 900)))
+	w.do(chromedp.Navigate(address.String()))
 	w.visit("/drafts/" + draft + "?edit")
 	w.waitFor(w.inPage(browse.EditorSaved))
 	return w

@@ -47,7 +47,9 @@ func (s *browserTab) do(steps ...chromedp.Action[chromedp.Void]) {
 
 // text returns the visible text of the page's main content, or "" while there is none.
 func (s *browserTab) text() string {
-	text, _ := chromedp.Run(s.tab, chromedp.Evaluate[string](`document.querySelector('main')?.innerText ?? ''`))
+	ctx, cancel := context.WithTimeout(s.tab, maxSyncWait)
+	defer cancel()
+	text, _ := chromedp.Run(ctx, chromedp.Evaluate[string](`document.querySelector('main')?.innerText ?? ''`))
 	return text
 }
 
