@@ -225,15 +225,16 @@ func (r *trial) oneChange() string {
 }
 
 // voteOnDrive has Bo open a vote among three members, and save it to a drive that the teller has not read yet.
-func (r *trial) voteOnDrive(days int) (d drive, id string) {
-	d = found(r.ana, r.bo, newComputer(r.ana.t, r.ana.program, "Chi"))
+func (r *trial) voteOnDrive(days int) (d drive, id string, chi *computer) {
+	chi = newComputer(r.ana.t, r.ana.program, "Chi")
+	d = found(r.ana, r.bo, chi)
 	id = r.bo.propose("Sell the van", days)
 	d.visit(r.bo)
-	return d, id
+	return d, id, chi
 }
 
 func (r *trial) correctedClock() string {
-	d, id := r.voteOnDrive(14)
+	d, id, _ := r.voteOnDrive(14)
 	r.ana.setClockTo1970()
 	d.visit(r.ana)
 	r.ana.setClock(0)
@@ -256,11 +257,13 @@ func (d drive) tripsUntil(done func() bool, route ...*computer) string {
 }
 
 func (r *trial) deadlineByDrive() string {
-	d, id := r.voteOnDrive(2)
-	d.visit(r.ana, r.bo)
+	d, id, chi := r.voteOnDrive(2)
+	d.visit(r.ana, chi, r.bo)
 	r.ana.setClock(4 * day)
 	r.bo.setClock(4 * day)
-	d.visit(r.bo)
+	chi.setClock(4 * day)
+	chi.do("listing", "add", "--offer", "--title", "Eggs") // the teller waits for a later record of each voter
+	d.visit(chi, r.bo)
 	return d.tripsUntil(func() bool { return r.bo.outcome(id) == "passed" }, r.ana, r.bo)
 }
 
