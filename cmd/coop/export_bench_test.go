@@ -40,7 +40,7 @@ func BenchmarkTargetExportAndDoctor(b *testing.B) {
 		run("listing", "import", "list.csv", "--yes", "--quiet")
 		target.AtMost(b, run("doctor"), "s/doctor", 20)
 		b.ReportMetric(run("export", "all", "out"), "s/export")
-		if files, _ := os.ReadDir(filepath.Join(dir, "out", "documents")); len(files) != listings+1 {
+		if files, _ := os.ReadDir(filepath.Join(dir, "out", "documents")); len(files) != listings {
 			b.Fatalf("%d documents were exported", len(files))
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/internal/lab/target"
 	floods "coop/internal/sim/flood"
@@ -57,7 +58,7 @@ func BenchmarkTargetVoting(b *testing.B) {
 	}
 	upgrade, err := proposal.Open(village.People(), record.ID{}, proposal.OpenBody{
 		Title: "Upgrade", Rule: proposal.Constitutional, ClosesAt: 1,
-		Effects: []proposal.Effect{{Kind: proposal.EffectRules, Amount: 2}},
+		Effects: []proposal.Effect{{Kind: proposal.EffectRules, Amount: member.Rules}},
 	})
 	if err != nil {
 		b.Fatal(err)
