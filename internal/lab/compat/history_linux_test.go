@@ -152,10 +152,19 @@ func memoryOfChildren(parent int) (sum resident.Memory) {
 		pids, _ := os.ReadFile(list) // its thread may have ended
 		for field := range strings.FieldsSeq(string(pids)) {
 			pid, _ := strconv.Atoi(field)
+			if commandLine(pid) == commandLine(parent) {
+				continue // until it starts its program, it shares the parent's memory and reports that
+			}
 			child, _ := resident.Of(pid) // zero once it has ended
 			sum.Now += child.Now
 			sum.Anonymous += child.Anonymous
 		}
 	}
 	return sum
+}
+
+// commandLine returns the arguments of a process, or "" once it has ended.
+func commandLine(pid int) string {
+	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))
+	return string(line)
 }
