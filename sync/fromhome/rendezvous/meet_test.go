@@ -86,6 +86,27 @@ func TestLaterWriterKnocksAndEarlierOneDials(t *testing.T) {
 	})
 }
 
+// Those who write later have not seen the entry, and so have not knocked.
+func TestFailedWriteIsNoReasonToDial(t *testing.T) {
+	inWorld(t, smallDHT, func(w *world) {
+		w.lossless = true
+		all := w.members(strict, tracking, tracking)
+		ana := all[0]
+		ana.offlineAtPut = true
+		for _, c := range all {
+			c.start()
+			time.Sleep(20 * time.Second)
+		}
+		w.change(func() {
+			want(t, "Ana's write has failed", ana.offline, true)
+			ana.offlineAtPut = false
+			ana.offline = false
+		})
+		w.awaitGroup(soon, all...)
+		want(t, "Ana's dials", len(w.packets(func(p packet) bool { return p.from == ana && p.isDial })), 0)
+	})
+}
+
 func TestMembersMeetAgainAfterAllAddressesChange(t *testing.T) {
 	inWorld(t, smallDHT, func(w *world) {
 		all := w.members(tracking, strict, changesPort)

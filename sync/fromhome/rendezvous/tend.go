@@ -257,18 +257,21 @@ func (n *note) compose(ctx context.Context) (value []byte, ok bool) {
 		n.moves.spend(1)
 		n.writes = 0
 		n.alonePause = 0
+		n.own = entry{place: n.wantedPlace()}
 	}
-	n.own = entry{peer: n.peer, turn: n.item.NextSeq(), minute: minuteOf(n.cfg.Now()), place: n.wantedPlace()}
-	n.entries[n.peer] = n.own
+	n.entries[n.peer] = entry{peer: n.peer, turn: n.item.NextSeq(), minute: minuteOf(n.cfg.Now()), place: n.own.place}
 	n.trim()
 	n.noteTrace()
 	n.startKnocking(ctx)
 	return n.secret.seal(encodeEntries(n.listed())), true
 }
 
+// noteWritten records a successful write. Only now does its turn count: later writers may never see a write that lost
+// to another, and a dial without their knock would spoil their routers.
 func (n *note) noteWritten() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.own = n.entries[n.peer]
 	n.cfg.Log.Debug("wrote a note", "role", n.role, "turn", n.own.turn, "entries", len(n.entries))
 	n.stored = true
 	if n.role == inviter {

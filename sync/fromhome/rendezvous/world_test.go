@@ -1,6 +1,7 @@
 package rendezvous
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -163,28 +164,29 @@ type computer struct {
 	clockAhead        time.Duration
 
 	// These are guarded by world.mu.
-	router     *router
-	local      Addrs
-	offline    bool // whether its packets to the DHT are lost
-	file       []byte
-	saves      int
-	saveErr    error
-	deliver    func([]byte, netip.AddrPort)
-	answer     func(record.Key, []byte) ([]byte, error)
-	links      map[*computer]uint64
-	removed    []*computer // as far as it knows
-	isOut      bool
-	isTeller   bool
-	joinsWith  *Invitation // nil for a member
-	revoked    map[record.Key]bool
-	usedUp     map[record.Key]bool
-	exposed    map[record.Key]bool
-	awaited    map[record.Key]bool
-	waiting    bool
-	news       []string
-	reached    time.Time
-	allowance  int64
-	relayedNow int64
+	router       *router
+	local        Addrs
+	offline      bool // whether its packets to the DHT are lost
+	offlineAtPut bool // whether it goes offline when it tries to store an item
+	file         []byte
+	saves        int
+	saveErr      error
+	deliver      func([]byte, netip.AddrPort)
+	answer       func(record.Key, []byte) ([]byte, error)
+	links        map[*computer]uint64
+	removed      []*computer // as far as it knows
+	isOut        bool
+	isTeller     bool
+	joinsWith    *Invitation // nil for a member
+	revoked      map[record.Key]bool
+	usedUp       map[record.Key]bool
+	exposed      map[record.Key]bool
+	awaited      map[record.Key]bool
+	waiting      bool
+	news         []string
+	reached      time.Time
+	allowance    int64
+	relayedNow   int64
 }
 
 // member adds a member's computer, which is not running and has the switch off.
@@ -398,6 +400,9 @@ func (n simulatedNetwork) Send(query []byte, to netip.AddrPort) {
 	from, deliver := w.translate(n.c.router, to), n.c.deliver
 	oneWay := time.Duration(25+w.random.IntN(125)) * time.Millisecond
 	w.dhtBytes += len(query) + headerBytes
+	if n.c.offlineAtPut && bytes.Contains(query, []byte("1:q3:put")) {
+		n.c.offline = true
+	}
 	if n.c.offline || (!w.lossless && w.random.IntN(10) == 0) {
 		return
 	}
