@@ -32,7 +32,8 @@ func TestEachTierRunsOnlyItsTests(t *testing.T) {
 	} {
 		t.Setenv(tier.NoRepetitions, c.noRepetitions)
 		out := runFailing(t, "tiers", c.marks, "-run="+c.named)
-		if got := strings.Join(regexp.MustCompile(`ran:\w+`).FindAllString(out, -1), " "); got != c.want {
+		want := c.want + " " + c.want // as each fails, and in the list at the end
+		if got := strings.Join(regexp.MustCompile(`ran:\w+`).FindAllString(out, -1), " "); got != want {
 			t.Errorf("%+v: got %q in\n%s", c, got, out)
 		}
 	}

@@ -16,10 +16,14 @@ const (
 	slowSeconds  = 10
 )
 
+// maxErrorLength limits the characters of an error that the end of the report repeats.
+const maxErrorLength = 300
+
 // An event is one line from "go test -json". See "go doc test2json".
 type event struct {
-	Action, Package, Test, Output string
-	Elapsed                       float64 // in seconds
+	Action, Package, Test string
+	Output, OutputType    string
+	Elapsed               float64 // in seconds
 }
 
 // A report prints the output of failed tests, and one line for each package that passes.
@@ -29,7 +33,8 @@ type report struct {
 	slow, failed []event
 }
 
-// printEvents reports the events as they arrive, and then lists the slowest tests and the failures.
+// printEvents reports the events as they arrive, and then lists the slowest tests and the failures. Each failure comes
+// with its first error, because the end of a log may be all that is kept of it.
 func printEvents(w io.Writer, events io.Reader) {
 	r := report{w: w, pending: map[string][]event{}}
 	for lines := bufio.NewReader(events); ; {
@@ -49,7 +54,7 @@ func printEvents(w io.Writer, events io.Reader) {
 		fmt.Fprintf(w, "slow\t%s %s\t%.0fs\n", e.Package, e.Test, e.Elapsed)
 	}
 	for _, e := range r.failed {
-		fmt.Fprintf(w, "FAIL\t%s %s\n", e.Package, e.Test)
+		fmt.Fprintf(w, "FAIL\t%s %s\t%.*s\n", e.Package, e.Test, maxErrorLength, e.Output)
 	}
 }
 
@@ -70,9 +75,20 @@ func (r *report) add(e event) {
 			r.slow = append(r.slow, e)
 		}
 	case "fail":
+		e.Output = r.firstError(e)
 		fmt.Fprintf(r.w, "# %s %s\n%s", e.Package, e.Test, strings.Join(r.takeOutput(e), ""))
 		r.failed = append(r.failed, e)
 	}
+}
+
+// firstError returns the first line of the first error of the test that has ended, or "".
+func (r *report) firstError(end event) string {
+	for _, e := range r.pending[end.Package] {
+		if e.Test == end.Test && e.OutputType == "error" {
+			return strings.TrimSpace(e.Output)
+		}
+	}
+	return ""
 }
 
 // takeOutput removes and returns the output of the test that has ended. The end of a package takes all that is left,
