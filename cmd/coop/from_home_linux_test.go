@@ -162,6 +162,7 @@ func TestMembersSyncFromHome(t *testing.T) {
 	ana.up()
 	cy.up()
 	cy.awaitOutput("expelled", "member", "show", "Dee")
+	awaitAgreement(ana, cy) // Cy's key changes only once the expulsion is committed there
 	atDee := dee.Capture()
 	dee.up()
 
