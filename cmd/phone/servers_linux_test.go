@@ -4,14 +4,12 @@ import (
 	"bytes"
 	"context"
 	"flag"
-	"io/fs"
 	"log/slog"
 	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -20,6 +18,7 @@ import (
 	"coop/cmd/internal/desktop"
 	"coop/cmd/internal/host"
 	"coop/cmd/phone/site"
+	"coop/internal/lab/sources"
 	"coop/node/command"
 	"coop/node/keys"
 	"coop/node/start"
@@ -39,9 +38,8 @@ var appProgram = sync.OnceValues(func() ([]byte, error) {
 	if *programPath != "" {
 		return os.ReadFile(*programPath)
 	}
-	// Listing the sources makes Go's test cache depend on the files that only the app is built from.
-	for _, dir := range []string{"cmd/phone", "crdt", "docs", "node", "sync", "ui"} {
-		_ = filepath.WalkDir(filepath.Join(moduleRoot, dir), func(string, fs.DirEntry, error) error { return nil })
+	if err := sources.Note(site.Environment(), "coop/cmd/phone"); err != nil {
+		return nil, err
 	}
 	return site.Compile(moduleRoot, "test")
 })

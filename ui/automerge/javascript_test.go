@@ -23,6 +23,7 @@ import (
 	"coop/internal/lab/browse"
 	"coop/internal/lab/machine"
 	"coop/internal/lab/nodetest"
+	"coop/internal/lab/sources"
 	"coop/internal/lab/tier"
 	"coop/node/command"
 	"coop/node/service/decide"
@@ -40,6 +41,7 @@ func needExample(t testing.TB) {
 	if _, err := os.Stat(exampleDir + "/page/editor.js"); err != nil {
 		machine.Lacks(t, "the JavaScript client is not installed; run make example")
 	}
+	check(sources.NoteFolder(exampleDir))
 }
 
 // script is a Node process that reads and writes lines of JSON.

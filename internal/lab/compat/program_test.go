@@ -15,6 +15,7 @@ import (
 	"coop/internal/lab/coopbin"
 	"coop/internal/lab/machine"
 	"coop/internal/lab/release"
+	"coop/internal/lab/sources"
 )
 
 var (
@@ -70,6 +71,7 @@ func slowCurrent(t testing.TB) string {
 		for _, name := range []string{"main.go", "slow.go"} {
 			replace["../../../cmd/coop/"+name] = filepath.Join(dir, name)
 		}
+		check(t, sources.Note(nil, "coop/cmd/coop"))
 		buildWith(t, replace, "build", "-o", path, "../../../cmd/coop")
 	}
 	return path

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	"coop/cmd/phone/site"
+	"coop/internal/lab/sources"
 	"coop/internal/lab/tier"
 )
 
@@ -31,16 +33,22 @@ func (l listed) Import(path string) (*types.Package, error) {
 	return l.checked[path], nil
 }
 
-// TestProgramTypeChecksForOtherSystems type-checks the program for the systems that it is released for without C. That
-// takes seconds, where compiling it takes minutes.
+// TestProgramTypeChecksForOtherSystems type-checks the program for the systems that it is released for without C, and
+// the phone's app. That takes seconds, where compiling them takes minutes.
 func TestProgramTypeChecksForOtherSystems(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
-	for _, system := range []string{"windows", "darwin"} {
+	for _, system := range []string{"windows", "darwin", "js"} {
 		t.Run(system, func(t *testing.T) {
-			list := exec.Command("go", "list", "-buildvcs=false", "-deps", "-json=ImportPath,Dir,GoFiles,ImportMap",
-				"../../../cmd/coop")
-			list.Env = append(os.Environ(), "GOOS="+system, "GOARCH=amd64", "CGO_ENABLED=0")
+			program := "coop/cmd/coop"
+			env := []string{"GOOS=" + system, "GOARCH=amd64", "CGO_ENABLED=0"}
+			if system == "js" {
+				program = "coop/cmd/phone"
+				env = site.Environment()
+			}
+			check(t, sources.Note(env, program))
+			list := exec.Command("go", "list", "-buildvcs=false", "-deps", "-json=ImportPath,Dir,GoFiles,ImportMap", program)
+			list.Env = append(os.Environ(), env...)
 			out, err := list.Output()
 			check(t, err)
 			files, checked := token.NewFileSet(), map[string]*types.Package{"unsafe": types.Unsafe}

@@ -8,8 +8,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 
 	"github.com/gofrs/flock"
+
+	"coop/internal/lab/sources"
 )
 
 // Build writes the program to path, which must not exist.
@@ -94,9 +97,16 @@ func writeOverlay(dir, root string, edits []Edit) (string, error) {
 	return overlay, os.WriteFile(overlay, list, 0o600)
 }
 
+const program = "coop/cmd/coop"
+
+var noteSources = sync.OnceValue(func() error { return sources.Note(nil, program) })
+
 func compile(path string, flags ...string) error {
+	if err := noteSources(); err != nil {
+		return err
+	}
 	args := append([]string{"build", "-buildvcs=false", "-ldflags=-s -w", "-o", path}, flags...)
-	if out, err := exec.Command("go", append(args, "coop/cmd/coop")...).CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", append(args, program)...).CombinedOutput(); err != nil {
 		return fmt.Errorf("building coop: %w\n%s", err, out)
 	}
 	return nil

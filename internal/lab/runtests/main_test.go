@@ -8,12 +8,16 @@ import (
 	"strings"
 	"testing"
 
+	"coop/internal/lab/sources"
 	"coop/internal/lab/tier"
 )
 
 // runFailing runs tests in testdata that must fail, and returns the report and the error.
 func runFailing(t *testing.T, folder, marks string, flags ...string) string {
 	t.Helper()
+	if err := sources.Note(nil, "-test", "./testdata/"+folder); err != nil {
+		t.Fatal(err)
+	}
 	var out strings.Builder
 	err := run(&out, append([]string{"go", "test", "-vet=off"}, flags...), []string{"./testdata/" + folder}, marks)
 	if err == nil {

@@ -1,12 +1,14 @@
 package simnet_test
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
 	"os/exec"
 	"testing"
 
+	"coop/internal/lab/sources"
 	"coop/internal/lab/tier"
 	"coop/internal/sim/simnet"
 )
@@ -31,12 +33,17 @@ func TestStateIsTheSameWithoutCgo(t *testing.T) {
 		}
 		return
 	}
+	withoutCgo := []string{"CGO_ENABLED=0"}
+	err := sources.Note(withoutCgo, "-test", "coop/crdt/document", "coop/internal/sim/simnet")
+	if err := errors.Join(err, sources.NoteFolder("../../../crdt/document")); err != nil {
+		t.Fatal(err)
+	}
 	for _, args := range [][]string{
 		{"test", "-vet=off", "-short", "coop/crdt/document"},
 		{"test", "-vet=off", "coop/internal/sim/simnet", "-run", "TestStateIsTheSameWithoutCgo$", "-count", "1", "-digest", got},
 	} {
 		cmd := exec.Command("go", args...)
-		cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
+		cmd.Env = append(os.Environ(), withoutCgo...)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Errorf("go %s: %v\n%s", args[0], err, out)
 		}
