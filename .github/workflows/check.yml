@@ -5,12 +5,17 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      target:
+        description: With "full", the job runs "make full".
+        type: string
+        default: check
 permissions:
   contents: read
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: ${{ inputs.target == 'full' && 360 || 90 }}
     container:
       image: golang:1.27-bookworm
       options: --privileged --init # tests make network namespaces
@@ -23,4 +28,6 @@ jobs:
         with:
           node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run "$TARGET"
+        env:
+          TARGET: ${{ inputs.target }}

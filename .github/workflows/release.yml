@@ -11,6 +11,8 @@ defaults:
 jobs:
   check:
     uses: ./.github/workflows/check.yml
+    with:
+      target: full
 
   packages:
     runs-on: ubuntu-latest

@@ -142,6 +142,7 @@ func newerProgram(t *testing.T) string {
 // keep working and lose nothing. After the update they have everything.
 func TestOlderProgramsKeepWorkingAmongNewer(t *testing.T) {
 	tier.Long(t)
+	tier.Versions(t)
 	t.Parallel()
 	h := newClusterDir(t)
 	newer := h

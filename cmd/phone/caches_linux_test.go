@@ -13,6 +13,7 @@ import (
 
 func TestPhoneReadsItsCachesInPages(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	host, shop := newAppHost(t), newShop(t)
 	open, _ := addWeeklyOrders(shop, 8)
 	p := newPhone(t, host)

@@ -42,6 +42,7 @@ func showToCamera(t *testing.T, video, text string) {
 // posts a photo.
 func TestPhoneScansCodesAndPostsPhoto(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	s, host, video := newShop(t), newAppHost(t), filepath.Join(t.TempDir(), "camera.y4m")
 	proposal := s.do(decide.OpenProposal{Title: "The app", Effects: []string{"bylaw:app-address=" + host.url}})
 	s.do(decide.Vote{Proposal: proposal.ID.String(), Option: "yes"})

@@ -43,6 +43,7 @@ func (p *phone) returnToApp(after time.Duration) {
 // TestPhoneReconnects returns to the app in several states, and after the shop's computer has moved.
 func TestPhoneReconnects(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	shop, bo := newShop(t), newPhone(t, newAppHost(t))
 	bo.join(shop, "Bo")
 	bo.setInternet(false)

@@ -11,6 +11,7 @@ import (
 
 func TestPhoneTalksPrivatelyWithALaptop(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	ana := newShop(t)
 	bo := newPhone(t, newAppHost(t))
 	bo.join(ana, "Bo")

@@ -18,6 +18,7 @@ import (
 
 func TestPhonePaysForAnotherCoopsOffer(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	t.Parallel()
 	ana := newShop(t)
 	femi := joinNetwork(t, ana)

@@ -48,6 +48,7 @@ const (
 // is behind another router, and is off while he orders. Then the always-on node gets another address.
 func TestMemberOrdersFromHome(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	t.Parallel()
 	needNetwork(t)
 	in := internet.New(t)

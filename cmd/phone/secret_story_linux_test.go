@@ -155,6 +155,7 @@ func commandHash(cmd decide.CastBallot) []byte {
 // network, Cy changes her vote, and the trustee Di is away for the count.
 func TestPhoneVotesInSecretElection(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	t.Parallel()
 	e := newElectorate(t, "Cy", "Di", "Ed", "Flo", "Gus")
 	bo, desktop := e.bo, newPhoneAt(t, &radio{t: t, pid: os.Getpid()}, "")

@@ -37,6 +37,7 @@ import (
 // take long, so the subtests share one phone. Each leaves the app running in the first tab.
 func TestPhoneShellKeepsAppUsable(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	t.Parallel()
 	ana := newShop(t)
 	bo := newPhone(t, newAppHost(t))

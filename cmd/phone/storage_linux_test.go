@@ -33,6 +33,7 @@ var kills = flag.Int("kills", 2, "how often to kill the browser while it writes"
 // The parts share one installation, which costs more than any of them.
 func TestPhoneStorageSurvivesKills(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	host := newAppHost(t)
 	host.appendTo("node-worker.js", databaseFaults)
 	s := &storageTest{t: t, shop: newShop(t), phone: newPhone(t, host), acknowledged: map[record.ID]bool{}}

@@ -53,6 +53,7 @@ type storefrontStory struct {
 // TestCustomerOrderReachesAccounts follows a customer's order from the site to the annual accounts.
 func TestCustomerOrderReachesAccounts(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	t.Parallel()
 	needNetwork(t)
 	in := internet.New(t)

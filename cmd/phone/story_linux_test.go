@@ -25,6 +25,7 @@ Mill Farm,juice,Apple juice,1.00,1 l
 // while it installs the app, and Bo votes with no network at all. It ends with [orderAndVoteAtOnce].
 func TestPhoneJoinsVotesAndPays(t *testing.T) {
 	tier.Long(t)
+	tier.Phone(t)
 	t.Parallel()
 	tellStory(t, newShop(t), newPhone(t, newAppHost(t)))
 }
@@ -33,6 +34,7 @@ func TestPhoneJoinsVotesAndPays(t *testing.T) {
 // reaches the shop through a WebSocket.
 func TestAppWorksInWebKit(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	t.Parallel()
 	shop, host := newShop(t), newAppHost(t)
 	shop.acceptSockets(host.server.TLS.Certificates[0])

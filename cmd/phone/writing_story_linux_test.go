@@ -17,6 +17,7 @@ import (
 // another person's edit arrives, and unsigned typing survives the end of the app.
 func TestPhoneWritesWithALaptop(t *testing.T) {
 	tier.Long(t)
+	tier.Stories(t)
 	ana := newShop(t)
 	bo := newPhone(t, newAppHost(t))
 	bo.join(ana, "Bo")

@@ -33,6 +33,7 @@ var exploreSeed = flag.Uint64("explore", 0, "the first seed of TestOffersWorkWit
 // TestOffersWork explores all worlds. It also checks how much of the site that reaches, and that each exception is used.
 func TestOffersWork(t *testing.T) {
 	tier.Long(t)
+	tier.Explorer(t)
 	t.Parallel()
 	found, reached := &findings{}, &set{}
 	t.Run("in", func(t *testing.T) {

@@ -28,13 +28,16 @@ func runFailing(t *testing.T, folder, marks string, flags ...string) string {
 
 func TestEachTierRunsOnlyItsTests(t *testing.T) {
 	tier.Long(t)
-	for _, c := range []struct{ marks, named, noRepetitions, want string }{
+	for _, c := range []struct{ marks, named, skip, want string }{
 		{want: "ran:ordinary"},
-		{marks: "Long", noRepetitions: "1", want: "ran:long"},
+		{marks: "Long", skip: "Repetition", want: "ran:long ran:pages"},
+		{marks: "all", skip: "Repetition,Pages", want: "ran:ordinary ran:long"},
+		{marks: "all", skip: "Repetition,Phone", want: "ran:ordinary ran:long ran:pages"},
+		{marks: "Pages", skip: "Repetition", want: "ran:pages"},
 		{marks: "Repetition", want: "ran:long ran:subtest ran:repetition"},
 		{named: "TestLong$", want: "ran:long ran:subtest"},
 	} {
-		t.Setenv(tier.NoRepetitions, c.noRepetitions)
+		t.Setenv(tier.Skip, c.skip)
 		out := runFailing(t, "tiers", c.marks, "-run="+c.named)
 		want := c.want + " " + c.want // as each fails, and in the list at the end
 		if got := strings.Join(regexp.MustCompile(`ran:\w+`).FindAllString(out, -1), " "); got != want {

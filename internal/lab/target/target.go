@@ -1,6 +1,6 @@
 // Package target fails a benchmark that misses a stated target.
 //
-// Every target of "make bench" goes through [Check]. State a time as a ratio to a baseline from the same run where
+// Every target of the benchmarks goes through [Check]. State a time as a ratio to a baseline from the same run where
 // there is one, because machines differ.
 package target
 

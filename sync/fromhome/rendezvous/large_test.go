@@ -76,7 +76,7 @@ func countMeetings(t *testing.T, s setting, pairs int) (met int) {
 	return len(took)
 }
 
-// TestMeasure is a benchmark of "make bench". It is a test because only those can have a fake clock.
+// TestMeasure is a benchmark of "make bench-rest". It is a test because only those can have a fake clock.
 func TestMeasure(t *testing.T) {
 	if !*measure {
 		t.Skip("run with -measure")

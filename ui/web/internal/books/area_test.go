@@ -11,6 +11,7 @@ import (
 // TestPages checks every route and template of the area for accessibility, width and size.
 func TestPages(t *testing.T) {
 	tier.Long(t)
+	tier.Pages(t)
 	webtest.CheckEveryPage(t, books.Area, webtest.PageGroups{
 		"allowance":        allowancePages,
 		"attachment":       attachmentPages,

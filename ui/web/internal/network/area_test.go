@@ -49,6 +49,7 @@ func newValley(t *testing.T) valley {
 
 func TestPages(t *testing.T) {
 	tier.Long(t)
+	tier.Pages(t)
 	webtest.CheckEveryPage(t, network.Area, webtest.PageGroups{"network": func(t *testing.T, ctx context.Context) {
 		v := newValley(t)
 		v.bo.Does(networks.AskNetwork{Listing: v.lesson, Text: "Do you teach children? Call 555 0100."})

@@ -23,4 +23,10 @@ func TestRepetition(t *testing.T) {
 	t.Error("ran:repetition")
 }
 
+func TestPart(t *testing.T) {
+	tier.Long(t)
+	tier.Pages(t)
+	t.Error("ran:pages")
+}
+
 func TestPassing(t *testing.T) { t.Log("ran:passing") }
