@@ -24,7 +24,7 @@ jobs:
         with:
           fetch-depth: 0 # the compatibility tests build earlier releases
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
