@@ -336,6 +336,9 @@ func same(houses []*House) bool {
 		if v.State == nil || len(v.State.Pending) > 0 {
 			return false
 		}
+		if len(views) > 0 && v.State.Frontier != views[0].State.Frontier {
+			return false
+		}
 		views = append(views, v)
 	}
 	first := views[0].State.Digest() // last, because it encodes the whole state
