@@ -1,6 +1,9 @@
 package api
 
-import "errors"
+import (
+	"cmp"
+	"errors"
+)
 
 // errLeavesLoop ends a read that must wait for [SlowWork.Run].
 var errLeavesLoop = errors.New("the read continues outside the event loop")
@@ -8,7 +11,7 @@ var errLeavesLoop = errors.New("the read continues outside the event loop")
 // SlowWork lets one request compute long reports without holding up the node's event loop. The request reads with
 // [Presenter.Slow] set, and reads again for as long as [SlowWork.Run] reports true. Its zero value is ready for use.
 type SlowWork struct {
-	due     func() // what the latest read has asked for, or nil
+	due     []func() // what the latest read has asked for
 	results map[any]any
 	failed  bool // whether some work has panicked
 }
@@ -17,7 +20,7 @@ type SlowWork struct {
 // discard the result of that read.
 func (w *SlowWork) Run() (ran bool) {
 	due := w.due
-	if due == nil {
+	if len(due) == 0 {
 		return false
 	}
 	w.due = nil
@@ -27,7 +30,9 @@ func (w *SlowWork) Run() (ran bool) {
 			ran = true
 		}
 	}()
-	due()
+	for _, work := range due {
+		work()
+	}
 	return true
 }
 
@@ -41,8 +46,31 @@ func OutsideLoop[T any](pr *Presenter, key any, compute func() T) (result T, err
 	if known, ok := w.results[key]; ok {
 		return known.(T), nil
 	}
-	w.due = func() { w.keep(key, compute()) }
+	w.due = append(w.due, func() { w.keep(key, compute()) })
 	return result, errLeavesLoop
+}
+
+// WriteOutsideLoop is like [OutsideLoop] for a file whose contents need the presenter. prepare collects them, and
+// returns the function that encodes them, which must not use the presenter. Later reads do not call prepare again.
+func WriteOutsideLoop[T any](pr *Presenter, key any, prepare func() (write func() (T, error), err error)) (T, error) {
+	type outcome struct {
+		file T
+		err  error
+	}
+	if pr.Slow != nil {
+		if written, ok := pr.Slow.results[key].(outcome); ok {
+			return written.file, written.err
+		}
+	}
+	write, err := prepare()
+	if err != nil {
+		return *new(T), err
+	}
+	written, err := OutsideLoop(pr, key, func() outcome {
+		file, err := write()
+		return outcome{file, err}
+	})
+	return written.file, cmp.Or(err, written.err)
 }
 
 // InSteps is for long work that needs the presenter or the history, and so cannot leave the event loop. It calls step
@@ -63,7 +91,7 @@ func InSteps[T any](pr *Presenter, key any, step func(progress *T) (done bool, e
 			return progress, err
 		}
 		if w != nil {
-			w.due = func() {}
+			w.due = append(w.due, func() {})
 			return progress, errLeavesLoop
 		}
 	}

@@ -2,6 +2,7 @@ package booksapi
 
 import (
 	"bytes"
+	"cmp"
 	"strconv"
 
 	"coop/crdt/reason"
@@ -19,10 +20,36 @@ type ReportFileResponse struct {
 // ReportParts returns the names of a report's tables, in the order of [ReportResponse.Tables].
 func ReportParts() []string { return []string{"balance", "funds", "debts", "circulation"} }
 
-func getReportFile(pr *api.Presenter, q ReportRequest) (out ReportFileResponse, err error) {
+func getReportFile(pr *api.Presenter, q ReportRequest) (ReportFileResponse, error) {
+	return api.WriteOutsideLoop(pr, q, func() (func() (ReportFileResponse, error), error) {
+		book, err := reportWorkbook(pr, q)
+		return book.write, err
+	})
+}
+
+// A workbook is an Excel file that is not encoded yet.
+type workbook struct {
+	name string
+	tabs []sheet.Tab
+}
+
+func (b workbook) write() (ReportFileResponse, error) {
+	var file bytes.Buffer
+	err := sheet.WriteXLSX(&file, b.tabs...)
+	return ReportFileResponse{b.name, file.Bytes()}, err
+}
+
+func reportWorkbook(pr *api.Presenter, q ReportRequest) (workbook, error) {
 	r, err := getReport(pr, q)
+	byDay := q.FirstDay != "" || q.LastDay != ""
+	var people TradingResponse
+	if byDay { // ask even if the report has to wait, so that both are computed in one turn outside the loop
+		var tradingErr error
+		people, tradingErr = getTrading(pr, TradingRequest{q.Unit, q.FirstDay, q.LastDay})
+		err = cmp.Or(err, tradingErr)
+	}
 	if err != nil {
-		return out, err
+		return workbook{}, err
 	}
 	t := reportTables{r, pr.Speaker}
 	about := sheet.Tab{Name: t.word(reason.New("report/about")), Rows: [][]sheet.Cell{
@@ -34,15 +61,12 @@ func getReportFile(pr *api.Presenter, q ReportRequest) (out ReportFileResponse, 
 	tabs := r.Tables(pr.Speaker.Language)
 	addWaitingRows(&tabs[0], r.Waiting)
 	addWaitingRows(&tabs[1], r.Waiting)
-	if q.FirstDay != "" || q.LastDay != "" {
-		people, _ := getTrading(pr, TradingRequest{q.Unit, q.FirstDay, q.LastDay}) // getReport has checked the query
+	if byDay {
 		traded, idle := people.Tables(pr.Speaker.Language)
 		addWaitingRows(&traded, people.Waiting)
 		tabs = append(tabs, traded, idle)
 	}
-	var file bytes.Buffer
-	err = sheet.WriteXLSX(&file, append(tabs, about)...)
-	return ReportFileResponse{"report-" + r.Unit + "-" + pr.Today().String() + ".xlsx", file.Bytes()}, err
+	return workbook{"report-" + r.Unit + "-" + pr.Today().String() + ".xlsx", append(tabs, about)}, nil
 }
 
 // Title says which currency and which periods or days a report covers.

@@ -1,7 +1,6 @@
 package booksapi
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"slices"
@@ -42,55 +41,87 @@ type taxRow struct {
 // registerWriter lays out a tax report for an accountant.
 type registerWriter struct {
 	reportTables
-	pr         *api.Presenter
+	pr         *api.Presenter // see [detachedView]
 	report     TaxReportResponse
+	heard      *api.Localized // see [peers.ActivitySummary]
 	taxNumbers map[record.ID]string
+	buyers     map[record.ID]invoice.Party // as printed, by invoice
 	bankNotes  map[string]string
 }
 
+// getTaxFile returns a workbook with the tax report and the registers of sales and purchases. Their rows are the
+// report's items, so they add up to it. An entry without a description gets the bank's text, if this computer has that.
+//
+// It works from a snapshot, and enters the event loop only for what the state lacks.
 func getTaxFile(ctx context.Context, s *api.Server, q TaxReportRequest) (out TaxFileResponse, err error) {
-	memory, err := bankMemory(ctx, s)
+	var w registerWriter
+	var memory reconcile.Memory
+	err = s.ReadKnown(ctx, func(v *view.View) (err error) {
+		w.pr = detachedView(s, v)
+		w.heard = s.PresenterOf(v).Localize(peers.ActivitySummary(v))
+		w.taxNumbers = billing.TaxNumbers(v)
+		memory, err = s.Node.BankMemory()
+		return err
+	})
 	if err != nil {
 		return out, err
 	}
-	err = s.ReadKnown(ctx, func(v *view.View) (err error) {
-		out, err = TaxFile(s.PresenterOf(v), q, memory)
-		return err
+	w.speaker = w.pr.Speaker
+
+	first, last, err := q.complete(w.pr)
+	w.report = TaxReportResponse{TaxReportRequest: q, Due: "0"}
+	if err == nil && w.pr.State.Invoices.Tax().From != 0 { // a co-op without tax has invoices too
+		w.report, err = getTaxReport(w.pr, q)
+	}
+	if err != nil {
+		return out, err
+	}
+	ids := api.ConvertAll(w.report.Items, func(item TaxItem) record.ID { return item.ID })
+	w.bankNotes = BankNotesFor(w.pr, memory, ids...).Notes
+
+	rows := w.rows(first, last)
+	err = s.ReadKnown(ctx, func(v *view.View) error {
+		w.buyers = w.printedBuyers(v, rows)
+		return nil
 	})
+	if err != nil {
+		return out, err
+	}
+	out.ReportFileResponse, err = w.workbook(rows).write()
+
+	days := invoice.ReturnDays{Unit: q.Unit, First: first, Last: last, ByPayment: q.Basis == "payment"}
+	if tax.NewBooks(w.pr.View, q.Unit).ExportRecords(days) {
+		out.Record = &tax.RecordTaxExport{
+			From: q.From, Until: q.Until, Basis: q.Basis, Unit: q.Unit, Amount: w.report.Total,
+		}
+	}
 	return out, err
 }
 
-// TaxFile returns a workbook with the tax report and the registers of sales and purchases. Their rows are the report's
-// items, so they add up to it. An entry without a description gets the bank's text, if m has that.
-func TaxFile(pr *api.Presenter, q TaxReportRequest, m reconcile.Memory) (out TaxFileResponse, err error) {
-	first, last, err := q.complete(pr)
-	r := TaxReportResponse{TaxReportRequest: q, Due: "0"}
-	if err == nil && pr.State.Invoices.Tax().From != 0 { // a co-op without tax has invoices too
-		r, err = getTaxReport(pr, q)
+// printedBuyers reads the buyers of the rows' invoices from the history. v may be later than the snapshot, because what
+// an invoice has printed never changes.
+func (w registerWriter) printedBuyers(v *view.View, rows []taxRow) map[record.ID]invoice.Party {
+	buyers := map[record.ID]invoice.Party{}
+	for _, row := range rows {
+		if b, ok := w.pr.State.Invoices.Bills.Get(row.ID); ok {
+			buyers[row.ID] = billing.InvoiceDetails(v, b).Buyer
+		}
 	}
-	if err != nil {
-		return out, err
-	}
-	ids := api.ConvertAll(r.Items, func(item TaxItem) record.ID { return item.ID })
-	w := registerWriter{
-		reportTables{speaker: pr.Speaker}, pr, r, billing.TaxNumbers(pr.View), BankNotesFor(pr, m, ids...).Notes,
-	}
-	issued, received := w.register(reason.New("tax/issued")), w.register(reason.New("tax/received"))
-	for _, row := range w.rows(first, last) {
+	return buyers
+}
+
+func (w registerWriter) workbook(rows []taxRow) workbook {
+	issued := w.register(reason.New("tax/issued"))
+	received := w.register(reason.New("tax/received"))
+	for _, row := range rows {
 		if row.Purchase {
 			received.Rows = append(received.Rows, w.cells(row))
 		} else {
 			issued.Rows = append(issued.Rows, w.cells(row))
 		}
 	}
-	var file bytes.Buffer
-	err = sheet.WriteXLSX(&file, w.totals(), issued, received, w.about())
-	out.ReportFileResponse = ReportFileResponse{"tax-" + q.From + "-" + q.Until + ".xlsx", file.Bytes()}
-	days := invoice.ReturnDays{Unit: q.Unit, First: first, Last: last, ByPayment: q.Basis == "payment"}
-	if tax.NewBooks(pr.View, q.Unit).ExportRecords(days) {
-		out.Record = &tax.RecordTaxExport{From: q.From, Until: q.Until, Basis: q.Basis, Unit: q.Unit, Amount: r.Total}
-	}
-	return out, err
+	name := "tax-" + w.report.From + "-" + w.report.Until + ".xlsx"
+	return workbook{name, []sheet.Tab{w.totals(), issued, received, w.about()}}
 }
 
 // rows returns the rows of both registers by day.
@@ -150,8 +181,7 @@ func (w registerWriter) party(row taxRow) invoice.Party {
 	if row.Kind != "invoice" {
 		return w.partyOfEntry(row.TaxItem)
 	}
-	b, _ := w.pr.State.Invoices.Bills.Get(row.ID)
-	printed := billing.InvoiceDetails(w.pr.View, b).Buyer
+	printed := w.buyers[row.ID]
 	return invoice.Party{
 		Name:      cmp.Or(printed.Name, view.NameOf(w.pr.State, row.in.Supplier)),
 		TaxNumber: cmp.Or(printed.TaxNumber, w.taxNumbers[row.in.Supplier]),
@@ -269,7 +299,7 @@ func (w registerWriter) about() sheet.Tab {
 		sheet.Texts(w.word(daysTitle(w.speaker.Language.Units(r.Unit), r.From, r.Until)), basis),
 		{sheet.Date(w.pr.Now.Local())},
 	}}
-	for _, said := range append(r.Warnings, w.pr.Localize(peers.ActivitySummary(w.pr.View))) {
+	for _, said := range append(r.Warnings, w.heard) {
 		if said != nil {
 			tab.Rows = append(tab.Rows, sheet.Texts(words.Capitalize(said.Text)))
 		}

@@ -34,7 +34,11 @@ type (
 // OrderLists returns the names of the lists that an order has. See [OrderFileRequest].
 func OrderLists() []string { return []string{"supplier", "members", "articles", "amounts"} }
 
-func getOrderFile(pr *api.Presenter, q OrderFileRequest) (out OrderFileResponse, err error) {
+func getOrderFile(pr *api.Presenter, q OrderFileRequest) (OrderFileResponse, error) {
+	return writeSpreadsheet(pr, q, q.Format, q.DecimalComma, func() (spreadsheet, error) { return orderSheets(pr, q) })
+}
+
+func orderSheets(pr *api.Presenter, q OrderFileRequest) (out spreadsheet, err error) {
 	lists := OrderLists()
 	switch {
 	case q.List != "" && !slices.Contains(lists, q.List):
@@ -58,22 +62,38 @@ func getOrderFile(pr *api.Presenter, q OrderFileRequest) (out OrderFileResponse,
 	if q.List != "" {
 		name += "-" + q.List
 	}
-	return writeOrderFile(name, q.Format, q.DecimalComma, tabs...)
+	return spreadsheet{name, tabs}, nil
 }
 
-// writeOrderFile encodes tabs in a format, by default CSV. A CSV file holds only the first.
-func writeOrderFile(name, format string, decimalComma bool, tabs ...sheet.Tab) (out OrderFileResponse, err error) {
+// A spreadsheet has the contents of an [OrderFileResponse].
+type spreadsheet struct {
+	name string // without an extension
+	tabs []sheet.Tab
+}
+
+// writeSpreadsheet answers a request with what layOut returns, which it encodes outside the event loop.
+func writeSpreadsheet(
+	pr *api.Presenter, request any, format string, decimalComma bool, layOut func() (spreadsheet, error),
+) (OrderFileResponse, error) {
+	return api.WriteOutsideLoop(pr, request, func() (func() (OrderFileResponse, error), error) {
+		s, err := layOut()
+		return func() (OrderFileResponse, error) { return s.encode(format, decimalComma) }, err
+	})
+}
+
+// encode writes s in a format, by default CSV. A CSV file holds only the first tab.
+func (s spreadsheet) encode(format string, decimalComma bool) (out OrderFileResponse, err error) {
 	var file bytes.Buffer
 	switch format = cmp.Or(format, string(sheet.CSV)); format {
 	case string(sheet.XLSX):
-		err = sheet.WriteXLSX(&file, tabs...)
+		err = sheet.WriteXLSX(&file, s.tabs...)
 	case string(sheet.CSV):
-		rows := append([][]sheet.Cell{sheet.Texts(tabs[0].Header...)}, tabs[0].Rows...)
+		rows := append([][]sheet.Cell{sheet.Texts(s.tabs[0].Header...)}, s.tabs[0].Rows...)
 		err = sheet.WriteCSV(&file, rows, decimalComma)
 	default:
 		return out, reason.New("order/format", format)
 	}
-	return OrderFileResponse{name + "." + format, file.Bytes()}, err
+	return OrderFileResponse{s.name + "." + format, file.Bytes()}, err
 }
 
 // Tab returns one of the [OrderLists] as a table. All but the supplier's need [OrderResponse.Members].

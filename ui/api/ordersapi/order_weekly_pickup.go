@@ -148,9 +148,14 @@ func (p *PickupResponse) addOrders(pr *api.Presenter, orders []order.Order) erro
 }
 
 func getPickupFile(pr *api.Presenter, q PickupFileRequest) (OrderFileResponse, error) {
-	p, err := getPickup(pr, q.PickupRequest)
+	layOut := func() (spreadsheet, error) { return pickupSheet(pr, q.PickupRequest) }
+	return writeSpreadsheet(pr, q, q.Format, q.DecimalComma, layOut)
+}
+
+func pickupSheet(pr *api.Presenter, q PickupRequest) (spreadsheet, error) {
+	p, err := getPickup(pr, q)
 	if err != nil {
-		return OrderFileResponse{}, err
+		return spreadsheet{}, err
 	}
 	text, number := sheet.Text, sheet.Number
 	tab := sheet.Tab{Name: p.Day, Header: []string{"member", "order", "code", "article", "ordered", "quantity",
@@ -174,5 +179,5 @@ func getPickupFile(pr *api.Presenter, q PickupFileRequest) (OrderFileResponse, e
 			tab.Rows = append(tab.Rows, row)
 		}
 	}
-	return writeOrderFile("pickup-"+p.Day, q.Format, q.DecimalComma, tab)
+	return spreadsheet{"pickup-" + p.Day, []sheet.Tab{tab}}, nil
 }
