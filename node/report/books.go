@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"iter"
+	"sync"
 	"time"
 
 	"coop/crdt/coop"
@@ -26,12 +27,17 @@ type Books struct {
 
 	suspense ledger.AccountKey
 	parts    *suspenseParts
+
+	taxBookings func() []paymentBooking // caches [bookingsWithTax]
 }
 
 // BooksOf returns the books of a state. It reads nothing yet.
 func BooksOf(a *coop.Acts, unit string) Books {
 	suspense := ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(a.People.Coop)}
-	return Books{a, a.YearEnv(), unit, nil, nil, suspense, &suspenseParts{}}
+	return Books{
+		acts: a, years: a.YearEnv(), unit: unit, suspense: suspense, parts: &suspenseParts{},
+		taxBookings: sync.OnceValue(func() []paymentBooking { return bookingsWithTax(a) }),
+	}
 }
 
 // endOfTime is a month after all entries.
@@ -90,8 +96,8 @@ func (b Books) datedEntry(e bank.Entry) Entry {
 
 // fundTotals returns postings that add up to those of the funds in some months. It reads no payment.
 func (b Books) fundTotals(during year.Year) (all []Posting) {
-	for f, total := range b.acts.Years.Flows(b.unit, during.First, during.Until) {
-		for _, p := range b.postings(f, total.Amount) {
+	for _, sum := range b.sumFlows(during) {
+		for _, p := range b.postings(sum.flow, sum.amount) {
 			if p.Fund != (record.ID{}) {
 				all = append(all, p)
 			}
@@ -99,6 +105,28 @@ func (b Books) fundTotals(during year.Year) (all []Posting) {
 	}
 	for e := range b.datedEntries(during) {
 		all = append(all, e.Postings...)
+	}
+	return all
+}
+
+// A flowSum is the total of a flow over several months.
+type flowSum struct {
+	flow   year.Flow // without a month
+	amount int64
+}
+
+// sumFlows adds up each flow over some months. Most recur every month, and their accounts are slow to look up.
+func (b Books) sumFlows(during year.Year) (all []flowSum) {
+	position := map[year.Flow]int{}
+	for f, total := range b.acts.Years.Flows(b.unit, during.First, during.Until) {
+		f.Month = 0
+		i, seen := position[f]
+		if !seen {
+			i = len(all)
+			position[f] = i
+			all = append(all, flowSum{flow: f})
+		}
+		all[i].amount += total.Amount
 	}
 	return all
 }

@@ -65,6 +65,20 @@ func (b Books) entries(during year.Year) iter.Seq[Entry] {
 	return b.entriesAmong(values(table.Scan(b.acts.Ledger.Payments)), during)
 }
 
+// fundEntries iterates over the entries of some days that have a posting of a fund, and may include others. Unlike
+// entries, it does not read the whole ledger.
+func (b Books) fundEntries(during dayRange) iter.Seq[Entry] {
+	months := year.Year{First: year.MonthOf(during.first), Until: year.MonthOf(during.last) + 1}
+	candidates := b.paymentsNear(months, func(p Posting) bool { return p.Fund != record.ID{} })
+	return func(yield func(Entry) bool) {
+		for e := range b.entriesAmong(candidates, months) {
+			if during.Contains(e.Counts) && !yield(e) {
+				return
+			}
+		}
+	}
+}
+
 // entriesAmong is like entries, but looks only at some of the payments. A day's dated entries follow its payments.
 func (b Books) entriesAmong(candidates iter.Seq[ledger.Payment], during year.Year) iter.Seq[Entry] {
 	var payments []datedPayment
@@ -101,7 +115,7 @@ func values[K, V any](rows iter.Seq2[K, V]) iter.Seq[V] {
 
 // EntriesOf iterates over the entries behind a figure of a year, oldest first. A sum has none.
 func (b Books) EntriesOf(f Figure, y year.Year) iter.Seq[Entry] {
-	candidates := b.paymentsNear(f, y)
+	candidates := b.paymentsNear(y, f.includes)
 	if f.Class == Suspense {
 		candidates = b.inSuspense()
 	} else if f.Class != "" && !f.Class.isFund() {
@@ -119,12 +133,12 @@ func (b Books) EntriesOf(f Figure, y year.Year) iter.Seq[Entry] {
 	}
 }
 
-// paymentsNear iterates over the stretches of the ledger that hold the payments behind a figure.
-func (b Books) paymentsNear(f Figure, y year.Year) iter.Seq[ledger.Payment] {
+// paymentsNear iterates over the stretches of the ledger that hold the payments of some months with a wanted posting.
+func (b Books) paymentsNear(y year.Year, wanted func(Posting) bool) iter.Seq[ledger.Payment] {
 	return func(yield func(ledger.Payment) bool) {
 		var stretches []year.Total
 		for flow, total := range b.acts.Years.Flows(b.unit, y.First, y.Until) {
-			if sides := b.postings(flow, total.Amount); slices.ContainsFunc(sides[:], f.includes) {
+			if sides := b.postings(flow, total.Amount); slices.ContainsFunc(sides[:], wanted) {
 				stretches = append(stretches, total)
 			}
 		}

@@ -12,7 +12,6 @@ import (
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
-	"coop/crdt/rules/year"
 )
 
 // LeftOut is a sale or a purchase that a tax report leaves out, because it has no rate.
@@ -188,8 +187,8 @@ func (b Books) hasInvoice(order record.ID) bool {
 
 // untaxedEntries returns the bank lines, claims and payments from budgets that state no tax.
 func (b Books) untaxedEntries(during dayRange) (all []LeftOut) {
-	for e := range b.entries(year.Year{First: year.MonthOf(during.first), Until: year.MonthOf(during.last) + 1}) {
-		if e.Payment == nil || !during.Contains(e.Counts) || b.acts.Invoices.Invoices.Has(e.Payment.For) {
+	for e := range b.fundEntries(during) {
+		if e.Payment == nil || b.acts.Invoices.Invoices.Has(e.Payment.For) {
 			continue
 		}
 		if b.statesTax(e) {

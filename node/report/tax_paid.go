@@ -8,7 +8,6 @@ import (
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/invoice"
-	"coop/crdt/table"
 )
 
 // TaxPayment is a payment to the tax office. A refund has a negative amount.
@@ -27,12 +26,13 @@ func (b Books) TaxPayments() (all []TaxPayment) {
 			all = append(all, TaxPayment{l.Day, -n})
 		}
 	}
-	for id, booking := range table.Scan(b.acts.Bank.Bookings) {
-		paid := paidToTaxOffice(booking.Split)
-		if paid == 0 || booking.Cancelled() {
+	for _, booking := range b.taxBookings() {
+		paid := paidToTaxOffice(booking.split)
+		if paid == 0 {
 			continue
 		}
-		if p, _ := b.acts.Ledger.Payments.Get(id); p.Unit == b.unit && !b.acts.Invoices.Invoices.Has(p.For) {
+		p, _ := b.acts.Ledger.Payments.Get(booking.payment)
+		if p.Unit == b.unit && !b.acts.Invoices.Invoices.Has(p.For) {
 			all = append(all, TaxPayment{b.years.DateOf(p).Day, b.outward(p) * paid})
 		}
 	}

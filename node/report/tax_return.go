@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/arith"
+	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/category"
@@ -196,19 +197,32 @@ func SumByRate(all []invoice.Taxed) []invoice.Taxed {
 	return slices.SortedFunc(maps.Values(sums), func(x, y invoice.Taxed) int { return cmp.Compare(x.Rate, y.Rate) })
 }
 
+// A paymentBooking has the categories of a payment.
+type paymentBooking struct {
+	payment record.ID
+	split   category.Split
+}
+
+// bookingsWithTax returns the bookings that state or pay tax, unless they were cancelled. It reads all bookings.
+func bookingsWithTax(a *coop.Acts) (all []paymentBooking) {
+	for id, booking := range table.Scan(a.Bank.Bookings) {
+		if !booking.Cancelled() && slices.ContainsFunc(booking.Split, isTaxPart) {
+			all = append(all, paymentBooking{id, booking.Split})
+		}
+	}
+	return all
+}
+
 // addBookedTax adds the tax that bank lines and claims state.
 func (b Books) addBookedTax(r *Tax, during dayRange) {
 	var all Tax // a refund can be for a payment before those days
-	for id, booking := range table.Scan(b.acts.Bank.Bookings) {
-		if booking.Cancelled() || !slices.ContainsFunc(booking.Split, isTaxPart) {
-			continue
-		}
-		p, _ := b.acts.Ledger.Payments.Get(id)
+	for _, booking := range b.taxBookings() {
+		p, _ := b.acts.Ledger.Payments.Get(booking.payment)
 		day, out := b.years.DateOf(p).Day, b.outward(p)
 		if p.Unit != b.unit || day > during.last || b.acts.Invoices.Invoices.Has(p.For) {
 			continue
 		}
-		b.addSplit(&all, TaxItem{ID: id, Day: day}, booking.Split, p.Amount, out)
+		b.addSplit(&all, TaxItem{ID: booking.payment, Day: day}, booking.split, p.Amount, out)
 	}
 	pairRefunds(all.Items)
 	isEarlier := func(item TaxItem) bool { return item.Day < during.first }

@@ -43,9 +43,8 @@ func (b Books) incomeKey(code category.Code, fund record.ID) incomeKey {
 // incomeWithoutTax sums the income whose entries and invoices state no tax, less the goods whose rates are known.
 func (b Books) incomeWithoutTax(during dayRange) map[incomeKey]int64 {
 	sums := map[incomeKey]int64{}
-	for e := range b.entries(year.Year{First: year.MonthOf(during.first), Until: year.MonthOf(during.last) + 1}) {
-		if !during.Contains(e.Counts) || b.statesTax(e) || isAccrual(e) ||
-			(b.paid != nil && e.Label == invoice.LabelIssued) {
+	for e := range b.fundEntries(during) {
+		if b.statesTax(e) || isAccrual(e) || (b.paid != nil && e.Label == invoice.LabelIssued) {
 			continue
 		}
 		for _, p := range e.Postings {
