@@ -48,10 +48,10 @@ func IsPayoutSent(s *coop.State, payout record.ID) bool {
 	return named
 }
 
-// claimsBeyondPayouts is [UntransferredClaims], less what the payees' open payouts will pay. It pairs the two as
-// [OwedIn] does once the payouts are booked.
-func claimsBeyondPayouts(s *coop.State) []Unpaid {
-	claims := UntransferredClaims(s)
+// claimsBeyondPayouts is [OwedCache.UntransferredClaims], less what the payees' open payouts will pay. It pairs the two
+// as [OwedIn] does once the payouts are booked.
+func (c *OwedCache) claimsBeyondPayouts(s *coop.State) []Unpaid {
+	claims := slices.Clone(c.UntransferredClaims(s))
 	payouts := map[ledger.AccountKey][]Owed{}
 	for _, p := range s.Bank.Payouts.All() {
 		k := ledger.AccountKey{Unit: p.Unit, Owner: p.Member}

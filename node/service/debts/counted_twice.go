@@ -40,7 +40,7 @@ func (c *OwedCache) CountsTwice(s *coop.State, k bank.Key, other record.ID, p ba
 	}
 	if c.unpaid == nil {
 		c.unpaid = append([]Unpaid{}, c.UnpaidOfSuppliers(s)...)
-		c.unpaid = append(c.unpaid, slices.Concat(UntransferredClaims(s), UnpaidSales(s), c.UnpaidWages(s))...)
+		c.unpaid = append(c.unpaid, slices.Concat(c.UntransferredClaims(s), UnpaidSales(s), c.UnpaidWages(s))...)
 	}
 	isWages := slices.ContainsFunc(p.Split, func(part category.Part) bool { return part.Category == "wages" })
 	for _, u := range c.unpaid {

@@ -45,6 +45,7 @@ type OwedCache struct {
 	stretches map[stretch][]*candidate
 	unpaid    []Unpaid // see [OwedCache.CountsTwice]; nil until it is needed
 	allUnpaid []Unpaid // see [OwedCache.AllUnpaid]; nil until it is needed
+	claims    []Unpaid // see [OwedCache.UntransferredClaims]; nil until it is needed
 	duesLines *bool    // see [OwedCache.hasDuesLines]
 
 	awaited map[ledger.AccountKey][]allowance.Cost // see [OwedCache.awaitedCosts]

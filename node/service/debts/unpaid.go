@@ -62,7 +62,7 @@ func (c *OwedCache) AllUnpaid(s *coop.State) []Unpaid {
 
 func (c *OwedCache) findUnpaid(s *coop.State) []Unpaid {
 	all := slices.Concat(c.UnpaidOfSuppliers(s), UnpaidSales(s), unpaidOfPeople(s), AllUnpaidDues(s), c.UnpaidWages(s))
-	for _, u := range claimsBeyondPayouts(s) { // what the member has spent is no longer owed
+	for _, u := range c.claimsBeyondPayouts(s) { // what the member has spent is no longer owed
 		free := bank.Withdrawable(s.Ledger, ledger.AccountKey{Unit: u.Unit, Owner: u.Party})
 		m, _ := s.People.Members.Get(u.Party)
 		inBalance := s.People.HasLeft(m) && s.People.Has(member.BooksInAnyOrder)
@@ -128,7 +128,15 @@ func unpaidDebt(s *coop.State, party record.ID, unit string, o Owed) Unpaid {
 }
 
 // UntransferredClaims returns the latest claims that were credited to people, and not transferred to them in full.
-func UntransferredClaims(s *coop.State) (all []Unpaid) {
+// The caller must not change the result.
+func (c *OwedCache) UntransferredClaims(s *coop.State) []Unpaid {
+	if c.claims == nil {
+		c.claims = append([]Unpaid{}, findUntransferredClaims(s)...)
+	}
+	return c.claims
+}
+
+func findUntransferredClaims(s *coop.State) (all []Unpaid) {
 	seen := map[ledger.AccountKey]bool{}
 	for c := range view.FirstOf(s.Funds.AllClaims(), MaxUnpaid) {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.Payee}

@@ -108,10 +108,20 @@ func UnpaidCost(v *view.View, cause record.ID) *reason.Reason {
 
 // DescribeWaitingCost says whose approval a cost for a payee is waiting for.
 func DescribeWaitingCost(v *view.View, c allowance.Cost, payee record.ID) *reason.Reason {
-	if debts.ApprovesOwnCosts(v.State.People, v.Me.ID) {
+	if approvesOwnCosts(v) {
 		return reason.New("allowance/own-is-waiting", CostAmount(c), payee)
 	}
 	return reason.New("allowance/is-waiting", CostAmount(c), payee)
+}
+
+// approvesOwnCosts caches [debts.ApprovesOwnCosts] for the user. That reads all members, and a list has many costs.
+func approvesOwnCosts(v *view.View) bool {
+	type byUser map[record.ID]bool // a helper's view shares its memos with those of the people whom they help
+	answers := view.Memo(v, func() byUser { return byUser{} })
+	if _, known := answers[v.Me.ID]; !known {
+		answers[v.Me.ID] = debts.ApprovesOwnCosts(v.State.People, v.Me.ID)
+	}
+	return answers[v.Me.ID]
 }
 
 // AllowanceWarning says that a cost of amount minor units, signed by the user now, would wait for approval. It

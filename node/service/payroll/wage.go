@@ -35,14 +35,10 @@ var WageSubject = view.Subject{
 	Notify:          notifyOfWage,
 }
 
-// recentMonthsWithoutPay works out whole pay lists, and every page of a treasurer asks for it. The result is therefore
-// kept until the co-op or the day changes.
 func recentMonthsWithoutPay(v *view.View) []period.Month {
 	const remindedMonths = 3
 	now := year.MonthOf(v.Today())
-	return view.Derive(v, "months without pay", [...]any{v.Coop.Changed(), v.Today()}, func() []period.Month {
-		return MonthsWithoutPay(v, now-remindedMonths, now)
-	})
+	return MonthsWithoutPay(v, now-remindedMonths, now)
 }
 
 func wageTasks(v *view.View) (list view.TaskList) {

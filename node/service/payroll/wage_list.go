@@ -71,7 +71,8 @@ func FindPayList(v *view.View, typed string) (PayList, error) {
 // anything.
 func NewPayList(v *view.View, m period.Month) PayList {
 	s := v.State
-	l := PayList{state: s, listed: listedMonths(s), stays: work.LazyStays(v)}
+	type listed []period.Month
+	l := PayList{state: s, listed: view.Memo(v, func() listed { return listedMonths(s) }), stays: work.LazyStays(v)}
 	var latest wage.Rate
 	for _, r := range s.Wages.Rates.All() {
 		l.salary = l.salary || r.Monthly
@@ -361,9 +362,22 @@ func firstPayMonth(v *view.View) period.Month {
 func MonthsWithoutPay(v *view.View, first, until period.Month) (all []period.Month) {
 	wages := &v.State.Wages
 	for m := max(first, firstPayMonth(v)); m < min(until, year.MonthOf(v.Today())); m++ {
-		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && len(NewPayList(v, m).Slips) > 0) {
+		if id := wage.ListID(m); wages.Waiting.Has(id) || (!wages.Booked.Has(id) && draftHasSlips(v, m)) {
 			all = append(all, m)
 		}
 	}
 	return all
+}
+
+// draftHasSlips reports whether anyone has earned pay in a month without a list. That takes the whole draft, and every
+// page of a treasurer asks. The answers are therefore kept until the co-op or the day changes.
+func draftHasSlips(v *view.View, m period.Month) bool {
+	version := [...]any{v.Coop.Changed(), v.Today()}
+	answers := view.Derive(v, "drafts with slips", version, func() map[period.Month]bool {
+		return map[period.Month]bool{}
+	})
+	if _, known := answers[m]; !known {
+		answers[m] = len(NewPayList(v, m).Slips) > 0
+	}
+	return answers[m]
 }

@@ -27,7 +27,7 @@ func YearDuplicates(v *view.View, y year.Year) (all []Gap) {
 	}
 	owed := debts.OwedCacheOf(v)
 	listed := map[bank.Key]bool{}
-	for _, u := range slices.Concat(owed.UnpaidOfSuppliers(s), debts.UntransferredClaims(s), debts.UnpaidSales(s),
+	for _, u := range slices.Concat(owed.UnpaidOfSuppliers(s), owed.UntransferredClaims(s), debts.UnpaidSales(s),
 		debts.AllUnpaidDues(s)) {
 		if !u.MayBePaidBetween(y.FirstDay(), y.LastDay()) {
 			continue
