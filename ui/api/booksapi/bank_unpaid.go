@@ -72,21 +72,54 @@ func allUnpaid(pr *api.Presenter) []debts.Unpaid {
 	return debts.OwedCacheOf(pr.View).AllUnpaid(pr.State)
 }
 
-func listUnpaid(pr *api.Presenter, _ api.Nothing) (UnpaidResponse, error) {
-	out := UnpaidResponse{Unpaid: []Unpaid{}}
+// An UnpaidOutline is a row of [UnpaidRoute] without its possible payments, which are slow to describe.
+type UnpaidOutline struct {
+	Unpaid
+	debt  debts.Unpaid
+	lines []bank.Key // see [possibleLines]
+}
+
+// MayBePaid reports whether [UnpaidOutline.Complete] has any possible payments.
+func (o UnpaidOutline) MayBePaid() bool { return len(o.lines) > 0 }
+
+// Complete returns the row with its possible payments.
+func (o UnpaidOutline) Complete(pr *api.Presenter) Unpaid {
+	o.MaybePaid = describePossiblePayments(pr, o.debt, o.lines)
+	return o.Unpaid
+}
+
+// outlineUnpaid returns the three lists of an [UnpaidResponse].
+func outlineUnpaid(pr *api.Presenter) (others, dues, wages []UnpaidOutline) {
 	pairer := debts.NewPairer(pr.State, "", bank.Key{})
 	for _, u := range allUnpaid(pr) {
-		row, list := presentUnpaid(pr, u), &out.Unpaid
+		row := UnpaidOutline{presentUnpaid(pr, u), u, possibleLines(pr, u)}
 		row.Sent = pairer.IsSent(u)
-		row.MaybePaid = PossiblePayments(pr, u)
-		if u.Kind == "dues" {
-			list = &out.Dues
-		} else if u.Kind == "wage" {
-			list = &out.Wages
+		switch u.Kind {
+		case "dues":
+			dues = append(dues, row)
+		case "wage":
+			wages = append(wages, row)
+		default:
+			others = append(others, row)
 		}
-		*list = append(*list, row)
 	}
-	return out, nil
+	return others, dues, wages
+}
+
+func listUnpaid(pr *api.Presenter, _ api.Nothing) (UnpaidResponse, error) {
+	others, dues, wages := outlineUnpaid(pr)
+	complete := func(o UnpaidOutline) Unpaid { return o.Complete(pr) }
+	return UnpaidResponse{
+		Unpaid: api.ConvertAll(others, complete),
+		Dues:   api.AppendEach(nil, dues, complete),
+		Wages:  api.AppendEach(nil, wages, complete),
+	}, nil
+}
+
+// UnpaidOutlines is like [UnpaidRoute], for a page that shows only some rows in full. It joins the three lists.
+func UnpaidOutlines(pr *api.Presenter) []UnpaidOutline {
+	all := slices.Concat(outlineUnpaid(pr))
+	return api.KeepRows(all, func(o UnpaidOutline) bool { return seesUnpaid(pr, o.Unpaid) })
 }
 
 // UnpaidChoices is like [UnpaidRoute], without the possible payments.
@@ -113,11 +146,20 @@ func presentUnpaid(pr *api.Presenter, u debts.Unpaid) Unpaid {
 
 // PossiblePayments returns the bank entries that may have paid a debt. It returns nil if the user may not see the
 // treasury.
-func PossiblePayments(pr *api.Presenter, u debts.Unpaid) (all []PossiblePayment) {
+func PossiblePayments(pr *api.Presenter, u debts.Unpaid) []PossiblePayment {
+	return describePossiblePayments(pr, u, possibleLines(pr, u))
+}
+
+// possibleLines returns the lines of [PossiblePayments].
+func possibleLines(pr *api.Presenter, u debts.Unpaid) []bank.Key {
 	if !pr.Sees(pr.State.People.Coop) {
 		return nil
 	}
-	for _, k := range debts.MaybePaid(pr.State, debts.OwedCacheOf(pr.View), u) {
+	return debts.MaybePaid(pr.State, debts.OwedCacheOf(pr.View), u)
+}
+
+func describePossiblePayments(pr *api.Presenter, u debts.Unpaid, lines []bank.Key) (all []PossiblePayment) {
+	for _, k := range lines {
 		closed := years.CountedInClosedYear(pr.View, u, k)
 		mayJoin := !closed && bank.SignersOf(pr.State.People).IsTreasurer(pr.Me.ID)
 		all = append(all, PossiblePayment{offeredEntry(pr, k), u.ID, mayJoin, closed})

@@ -25,6 +25,9 @@ import (
 // maxBankRows limits the entries on one page.
 const maxBankRows = 200
 
+// maxShownUnpaid is how many unpaid items the page of the accounts lists at first. Each may have several forms.
+const maxShownUnpaid = 25
+
 // bankBase is the data that the treasurers' bank pages share.
 type bankBase struct {
 	booksapi.BankResponse
@@ -143,6 +146,9 @@ func (d bankBase) Other(other api.Who, payoutTo *api.Who) template.HTML {
 type bankPage struct {
 	bankBase
 	Bills map[record.ID][]booksapi.Unpaid // what each of the suppliers is owed for
+
+	Listed []booksapi.UnpaidOutline // the unpaid items that no other list has
+	Shown  []booksapi.Unpaid        // the first of them, or all if the user asks
 }
 
 func showBank(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
@@ -152,27 +158,33 @@ func showBank(pr *api.Presenter, r *kit.Request) (kit.Page, error) {
 	}
 	d := bankPage{bankBase: base, Bills: map[record.ID][]booksapi.Unpaid{}}
 	d.Payouts = d.PayoutsToSend()
-	unpaid, err := booksapi.UnpaidRoute.Answer(pr, api.Nothing{})
-	for _, u := range slices.Concat(unpaid.Unpaid, unpaid.Dues, unpaid.Wages) {
+	for _, u := range booksapi.UnpaidOutlines(pr) {
 		d.place(u)
 	}
-	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, err
+	shown := d.Listed
+	if !r.URL.Query().Has("all") {
+		shown = shown[:min(len(shown), maxShownUnpaid)]
+	}
+	for _, u := range shown {
+		d.Shown = append(d.Shown, u.Complete(pr))
+	}
+	return kit.Page{Template: "bank", Title: "Bank and cash", Data: d, Style: "bank"}, nil
 }
 
 // place lists something unpaid, unless it is sent or another list has its money.
-func (d *bankPage) place(u booksapi.Unpaid) {
+func (d *bankPage) place(u booksapi.UnpaidOutline) {
 	isPaidOut := func(c booksapi.LeaverCredit) bool { return c.Who.ID == u.ID && c.Unit == u.Unit }
 	isOwed := func(s booksapi.SupplierDebt) bool { return s.Who.ID == u.Who.ID && s.Unit == u.Unit }
 	switch {
-	case u.MaybePaid != nil:
-		d.Unpaid = append(d.Unpaid, u)
+	case u.MayBePaid():
+		d.Listed = append(d.Listed, u)
 	case u.Sent:
 		d.Wages = slices.DeleteFunc(d.Wages, func(w booksapi.Unpaid) bool { return w.ID == u.ID })
 	case slices.Contains([]string{"payout", "sale", "dues", "wage"}, u.Kind), slices.ContainsFunc(d.Leavers, isPaidOut):
-	case kit.ToFloat(u.Due) < 0 && slices.ContainsFunc(d.Suppliers, isOwed) && !d.IsUnapproved(u):
-		d.Bills[u.Who.ID] = append(d.Bills[u.Who.ID], u)
+	case kit.ToFloat(u.Due) < 0 && slices.ContainsFunc(d.Suppliers, isOwed) && !d.IsUnapproved(u.Unpaid):
+		d.Bills[u.Who.ID] = append(d.Bills[u.Who.ID], u.Unpaid)
 	default:
-		d.Unpaid = append(d.Unpaid, u)
+		d.Listed = append(d.Listed, u)
 	}
 }
 
