@@ -151,6 +151,12 @@ func (q Query) Finds(texts ...string) bool {
 	return len(q.words) == 0 || q.isIn(appendSearchText(make([]byte, 0, 1024), texts))
 }
 
+// SearchText returns texts in the form that [Query.FindsIn] reads, for a caller that searches them many times.
+func SearchText(texts ...string) []byte { return appendSearchText(nil, texts) }
+
+// FindsIn is like [Query.Finds], for a result of [SearchText].
+func (q Query) FindsIn(text []byte) bool { return q.isIn(text) }
+
 // letters maps letters that Unicode does not decompose to what people type in their place.
 var letters = map[rune]string{
 	'ß': "ss", 'ẞ': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ħ': "h", 'ı': "i",
