@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"coop/node/rollback"
+	"coop/node/view"
 	"coop/sync/replica"
 )
 
@@ -178,6 +179,12 @@ func (n *Node) writeCaches(write func()) {
 	if n.writable() == nil {
 		_ = n.fail(n.catchUnreadable(write))
 	}
+}
+
+// purgeCaches removes erased texts from the caches on disk, and from what views have derived, such as search indexes.
+func (n *Node) purgeCaches() {
+	n.viewCache = view.Cache{}
+	n.rebuildCaches()
 }
 
 // rebuildCaches discards the caches and writes new ones from the current state.

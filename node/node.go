@@ -201,7 +201,7 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, Changed: n.followers.wake,
-		Device: device, Recache: n.rebuildCaches}
+		Device: device, Recache: n.purgeCaches}
 	n.eraser.Resume()
 	if err := n.catchUnreadable(n.repairStore); err != nil { // so that the first view names all damage
 		return nil, reason.New("home/unreadable", err)
