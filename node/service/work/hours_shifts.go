@@ -2,12 +2,14 @@ package work
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/hours"
 	"coop/crdt/rules/member"
+	"coop/crdt/rules/shift"
 	"coop/node/view"
 )
 
@@ -26,19 +28,33 @@ func allShiftHours(v *view.View, who string) (lines []hours.Line, err error) {
 			return nil, err
 		}
 	}
-	confirmers := hours.ConfirmersOf(v.State.People)
-	for id, m := range v.State.People.Members.All() {
-		if m.Full() && (who == "" || id == only.ID) && (id == v.Me.ID || confirmers.May(v.Me.ID, id)) {
-			lines = append(lines, shiftHoursOf(v, id)...)
+	for _, id := range recordableWorkers(v) {
+		if who == "" || id == only.ID {
+			lines = append(lines, shiftHoursOf(v, id, attendedSlots(v, id))...)
 		}
 	}
 	return lines, nil
 }
 
+// recordableWorkers returns the members whose shifts the user may record as hours.
+func recordableWorkers(v *view.View) (ids []record.ID) {
+	confirmers := hours.ConfirmersOf(v.State.People)
+	for id, m := range v.State.People.Members.All() {
+		if m.Full() && (id == v.Me.ID || confirmers.May(v.Me.ID, id)) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func attendedSlots(v *view.View, worker record.ID) []shift.Slot {
+	return slices.Collect(v.State.Shifts.AttendedBy(worker, math.MinInt64))
+}
+
 // shiftHoursOf leaves out a shift that does not fit into its day, so that it cannot block the others.
-func shiftHoursOf(v *view.View, worker record.ID) (lines []hours.Line) {
+func shiftHoursOf(v *view.View, worker record.ID, attended []shift.Slot) (lines []hours.Line) {
 	minutes, entries := map[bank.Day]int64{}, map[bank.Day]int{}
-	for slot := range v.State.Shifts.AttendedBy(worker, math.MinInt64) {
+	for _, slot := range attended {
 		if slot.From > v.Now.UnixMilli() || v.State.Hours.HasShift(worker, slot.Key) {
 			continue
 		}

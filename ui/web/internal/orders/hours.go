@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/hours"
 	"coop/crdt/rules/invoice"
@@ -91,8 +90,8 @@ func showHours(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 	}
 	d.Totals, err = ordersapi.HoursTotalsRoute.Answer(pr,
 		ordersapi.HoursTotalsRequest{From: query.Get("from"), To: query.Get("to")})
-	err = cmp.Or(err, waitingErr, d.addPeople(pr))
-	return kit.Page{Template: "hours", Title: "Hours worked", Data: d, Style: "hours"}, err
+	d.addPeople(pr)
+	return kit.Page{Template: "hours", Title: "Hours worked", Data: d, Style: "hours"}, cmp.Or(err, waitingErr)
 }
 
 // byWorker groups entries by the worker's name, and sorts them by day.
@@ -126,19 +125,14 @@ func confirmable(pr *api.Presenter) []api.Who {
 }
 
 // addPeople fills Others and Shifts.
-func (d *hoursPage) addPeople(pr *api.Presenter) error {
-	lines, err := work.ShiftHours(pr.View, "")
-	minutes := map[record.ID]int64{}
-	for _, l := range lines {
-		minutes[l.Worker] += l.Minutes
-	}
+func (d *hoursPage) addPeople(pr *api.Presenter) {
+	minutes := work.ShiftMinutes(pr.View)
 	d.Others = confirmable(pr)
 	for _, who := range workers(pr) {
 		if n := minutes[who.ID]; n > 0 {
 			d.Shifts = append(d.Shifts, shiftHours{who, work.FormatMinutes(n)})
 		}
 	}
-	return err
 }
 
 // hoursEntryPage is one entry, with the clients that a correction can choose from.
