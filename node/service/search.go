@@ -1,6 +1,7 @@
 package service
 
 import (
+	"coop/crdt/record"
 	"coop/crdt/rules/listing"
 	"coop/node/view"
 )
@@ -9,10 +10,13 @@ import (
 func FindItems(v *view.View, words string, limit int) (found []view.Item) {
 	query := listing.NewQuery(words, "")
 	for _, subject := range v.Subjects {
-		if subject.Searchable == nil {
-			continue
+		var ids []record.ID
+		if subject.Search != nil {
+			ids = subject.Search(v, words)
+		} else if subject.Searchable != nil {
+			ids = subject.Searchable(v)
 		}
-		for _, id := range subject.Searchable(v) {
+		for _, id := range ids {
 			if len(found) >= limit {
 				return found
 			}

@@ -46,6 +46,9 @@ func TestSubjectsDeclareKinds(t *testing.T) {
 			if s.Searchable != nil {
 				t.Errorf("%s lists items that its subject does not identify", nameOfFunc(s.Searchable))
 			}
+			if s.Search != nil {
+				t.Errorf("%s finds items that its subject does not identify", nameOfFunc(s.Search))
+			}
 			continue
 		}
 		name := nameOfFunc(s.Identify)

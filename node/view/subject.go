@@ -25,6 +25,10 @@ type Subject struct {
 	// Identify.
 	Searchable func(v *View) []record.ID
 
+	// Search takes the place of Searchable for items whose number grows with the years. It returns only those whose
+	// titles have the words, which it finds in an index.
+	Search func(v *View, words string) []record.ID
+
 	// ComingDates returns the user's deadlines and appointments.
 	ComingDates func(v *View) []UpcomingDate
 

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/text"
+	"coop/node/search"
 	"coop/node/view"
 )
 
@@ -48,10 +49,29 @@ func identifyPoll(s *coop.State, id record.ID) view.Item {
 	return view.Item{}
 }
 
-func searchablePollIDs(v *view.View) (ids []record.ID) {
-	for c := range v.State.CommentsAbout(v.State.People.Coop) {
-		ids = append(ids, c.ID)
+// searchDiscussions returns the discussions whose titles have the words, in the order of their IDs.
+func searchDiscussions(v *view.View, words string) (ids []record.ID) {
+	s := v.State
+	source := search.Source[listing.Comment]{
+		Name: "discussions", Table: s.Comments, Related: []search.Related{search.ByID(s.Hidden)},
+		Describe: func(id record.ID, c listing.Comment) search.Entry {
+			if !OpensDiscussion(s, c) {
+				return search.Entry{}
+			}
+			return search.Entry{Text: listing.SearchText(DiscussionTitle(s, c)), Keys: search.KeysOf(id)}
+		},
+		Rows: func(yield func(record.ID, listing.Comment) bool) {
+			for c := range s.CommentsAbout(s.People.Coop) {
+				if !yield(c.ID, c) {
+					return
+				}
+			}
+		},
 	}
+	for e := range search.Find(v, source, search.Matching(words)) {
+		ids = append(ids, e.ID)
+	}
+	slices.Reverse(ids)
 	return ids
 }
 

@@ -32,7 +32,7 @@ var PollSubject = view.Subject{
 	},
 	Kinds:          []view.ItemKind{{Name: "discussion", Reminders: reminder.Other}},
 	Identify:       identifyPoll,
-	Searchable:     searchablePollIDs,
+	Search:         searchDiscussions,
 	ComingDates:    comingPollDates,
 	DescribeRecord: describePollRecord,
 	Notify:         notifyOfPoll,

@@ -9,10 +9,12 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/attachment"
 	"coop/crdt/text"
+	"coop/node/search"
 	"coop/node/service/payments"
 	"coop/node/view"
 	"coop/ui/api"
@@ -172,11 +174,9 @@ func listAttachments(pr *api.Presenter, q AttachmentsRequest) (out AttachmentsRe
 	if err != nil {
 		return out, err
 	}
-	for doc := range pr.State.WithFiles() {
-		if matches(doc.ID) {
-			page.Offer(api.RankedID{Rank: doc.Created, ID: doc.ID})
-		}
-	}
+	hasWords := search.Containing(strings.Fields(text.Fold(q.Search))...)
+	found := search.Find(pr.View, attachmentSource(pr.State), hasWords)
+	api.OfferFound(page, found, func(doc record.ID) (record.ID, bool) { return doc, matches(doc) })
 	out.Attachments, out.Next = api.ConvertRanked(page, func(id record.ID) Attachment {
 		return presentAttachment(pr, id)
 	})
@@ -189,19 +189,35 @@ func attachmentFilter(pr *api.Presenter, q AttachmentsRequest) (matches func(doc
 		of, err = payments.FindAttachable(pr.State, q.Of)
 	}
 	papers, _ := pr.State.Attachments.Papers.Get(of.ID)
-	words := strings.Fields(text.Fold(q.Search))
 	return func(doc record.ID) bool {
 		if q.Of != "" && !slices.ContainsFunc(papers, func(p attachment.Paper) bool { return p.Doc == doc }) {
 			return false
 		}
 		set, _ := pr.State.Attached.Get(doc)
-		searched, wanted := set.Description, !q.Missing
-		for _, f := range set.Files {
-			searched, wanted = searched+" "+f.Name, wanted || !pr.HasAttachment(f)
-		}
-		searched = text.Fold(searched)
-		return wanted && !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(searched, w) })
+		isMissing := func(f attachment.File) bool { return !pr.HasAttachment(f) }
+		return !q.Missing || slices.ContainsFunc(set.Files, isMissing)
 	}, err
+}
+
+// attachmentSource indexes the documents that have files.
+func attachmentSource(s *coop.State) search.Source[attachment.Set] {
+	return search.Source[attachment.Set]{
+		Name: "attachments", Table: s.Attached,
+		Describe: func(id record.ID, set attachment.Set) search.Entry {
+			if len(set.Files) == 0 {
+				return search.Entry{}
+			}
+			doc, _ := s.Documents.Get(id)
+			return search.Entry{Rank: doc.Created, Text: attachedText(set)}
+		},
+		Rows: func(yield func(record.ID, attachment.Set) bool) {
+			for doc := range s.WithFiles() {
+				if set, _ := s.Attached.Get(doc.ID); !yield(doc.ID, set) {
+					return
+				}
+			}
+		},
+	}
 }
 
 // FindAttachedFile returns the file that q names.

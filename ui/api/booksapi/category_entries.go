@@ -9,7 +9,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/bank"
-	"coop/crdt/rules/category"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/crdt/text"
@@ -227,17 +226,13 @@ func listBookEntries(pr *api.Presenter, q BookEntriesRequest) (out BookEntriesRe
 		return out, err
 	}
 	out = BookEntriesResponse{Corrections: []EntryCorrection{}, MayEnter: pr.Me.Holds(member.Treasurer)}
-	s, words := &pr.State.Bank, strings.Fields(text.Fold(q.Search))
-	matches := entryMatcher(pr, words)
-	offer := func(id record.ID, day bank.Day) { page.Offer(api.RankedID{Rank: int64(day), ID: id}) }
-	api.OfferRanked(page, entriesByDay(pr), func(id record.ID) bool {
-		e, _ := s.Entries.Get(id)
-		return len(words) == 0 || matches(e.Document, category.Split{{Category: e.Debit}, {Category: e.Credit}})
-	})
-	if len(words) > 0 {
-		searchBookings(pr, matches, offer)
-	} else if q.After == "" {
-		out.Corrections = recentCorrections(pr)
+	if words := strings.Fields(text.Fold(q.Search)); len(words) > 0 {
+		searchBookEntries(pr, words, page)
+	} else {
+		api.OfferRanked(page, entriesByDay(pr), func(record.ID) bool { return true })
+		if q.After == "" {
+			out.Corrections = recentCorrections(pr)
+		}
 	}
 	out.Entries, out.Next = api.ConvertRanked(page, func(id record.ID) BookEntry { return bookEntry(pr, id) })
 	return out, nil
@@ -272,40 +267,4 @@ func entriesByDay(pr *api.Presenter) []api.RankedID {
 		slices.SortFunc(rows, api.RankedID.Compare)
 		return rows
 	})
-}
-
-// searchBookings offers each payment that matches, and each such line once.
-func searchBookings(pr *api.Presenter, matches func(record.ID, category.Split) bool, offer func(record.ID, bank.Day)) {
-	offered := map[record.ID]bool{}
-	for id, b := range pr.State.Bank.Bookings.All() {
-		if b.Cancelled() || !matches(b.Document, b.Split) {
-			continue
-		}
-		if b.Line.Day != 0 {
-			id = pr.State.Bank.PaymentOf(b.Line)
-		}
-		if !offered[id] {
-			offered[id] = true
-			offer(id, b.Day)
-		}
-	}
-}
-
-// entryMatcher returns a test for whether a description, its receipts' names and categories have all folded words.
-func entryMatcher(pr *api.Presenter, words []string) func(doc record.ID, split category.Split) bool {
-	titles := map[category.Code]string{}
-	for _, c := range Categories(pr) {
-		titles[category.Code(c.Code)] = text.Fold(c.Title.Text + " " + c.Number)
-	}
-	return func(doc record.ID, split category.Split) bool {
-		set, _ := pr.State.Attached.Get(doc)
-		all := text.Fold(set.Description)
-		for _, f := range set.Files {
-			all += " " + text.Fold(f.Name)
-		}
-		for _, p := range split {
-			all += " " + titles[p.Category]
-		}
-		return !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(all, word) })
-	}
 }

@@ -13,7 +13,6 @@ import (
 	"coop/crdt/rules/invoice"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
-	"coop/crdt/text"
 	"coop/node/service/debts"
 	"coop/node/service/orders"
 	"coop/node/service/years"
@@ -223,10 +222,14 @@ func listInvoices(pr *api.Presenter, q InvoicesRequest) (out InvoicesResponse, e
 		}
 		all = pr.State.Invoices.Of(o.ID)
 	}
-	hasWords := invoiceMatcher(pr, strings.Fields(q.Search))
-	matching := api.Filter(all, func(in invoice.Invoice) bool {
-		return (q.Supplier == "" || in.Supplier == supplier) && hasWords(in)
-	})
+	words := strings.Fields(q.Search)
+	if len(words) > 0 && q.Order != "" { // an order has few invoices
+		hasWords := invoiceMatcher(words)
+		all = api.Filter(all, func(in invoice.Invoice) bool { return hasWords(new(indexedInvoice(pr, in))) })
+	} else if len(words) > 0 {
+		all = searchInvoices(pr, words)
+	}
+	matching := api.Filter(all, func(in invoice.Invoice) bool { return q.Supplier == "" || in.Supplier == supplier })
 	out.Invoices, out.Next, err = api.PageByRank(pr, q.Page, matching, debts.FindInvoice,
 		func(in invoice.Invoice) (int64, record.ID) { return in.Rank, in.ID }, func(in invoice.Invoice) Invoice {
 			return presentInvoice(pr, in)
@@ -270,39 +273,6 @@ func unpaidParties(pr *api.Presenter, only record.ID) (all []PartyBalance) {
 	}
 	slices.SortStableFunc(all, func(a, b PartyBalance) int { return api.CompareNames(a.Who, b.Who) })
 	return all
-}
-
-// invoiceMatcher returns a test for whether all words occur in an invoice. Separators in numbers make no difference.
-func invoiceMatcher(pr *api.Presenter, words []string) func(invoice.Invoice) bool {
-	if len(words) == 0 {
-		return func(invoice.Invoice) bool { return true }
-	}
-	comparable := func(s string) string { return strings.ReplaceAll(text.Fold(s), ",", ".") }
-	folded := api.ConvertAll(words, comparable)
-	plain := api.ConvertAll(words, invoice.PlainNumber)
-	return func(in invoice.Invoice) bool {
-		texts := comparable(searchedInvoiceText(pr, in))
-		number := invoice.PlainNumber(in.Number)
-		for i := range words {
-			inNumber := plain[i] != "" && strings.Contains(number, plain[i])
-			if !inNumber && !strings.Contains(texts, folded[i]) {
-				return false
-			}
-		}
-		return true
-	}
-}
-
-func searchedInvoiceText(pr *api.Presenter, in invoice.Invoice) string {
-	attached, _ := pr.State.Attached.Get(in.Document)
-	total := pr.FormatAmount(in.Sum().Total, in.Unit)
-	texts := view.NameOf(pr.State, in.Supplier) + " " + in.Note + " " + in.Number + " " + total + " " +
-		attached.Description
-	for _, p := range in.Parts {
-		o, _ := pr.State.Orders.Orders.Get(p.Order)
-		texts += " " + o.Title
-	}
-	return texts
 }
 
 func getInvoice(pr *api.Presenter, q api.IDRequest) (InvoiceResponse, error) {

@@ -2,19 +2,16 @@ package decideapi
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 	"strconv"
 	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/listing"
 	"coop/crdt/rules/meeting"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/node/service/decide"
-	"coop/node/view"
 	"coop/ui/api"
 	"coop/ui/api/booksapi"
 	"coop/ui/api/internal/ical"
@@ -132,57 +129,6 @@ func listMeetings(pr *api.Presenter, q MeetingsRequest) (out MeetingsResponse, e
 		return presentMeetingSummary(pr, m)
 	}, func(row MeetingSummary) record.ID { return row.ID })
 	return out, nil
-}
-
-// searchMeetings yields the meetings that have all the words, latest first.
-func searchMeetings(pr *api.Presenter, words string) iter.Seq[meeting.Meeting] {
-	query := listing.NewQuery(words, "")
-	return func(yield func(meeting.Meeting) bool) {
-		for m := range pr.State.Meetings.Newest() {
-			if (query.Finds(m.Title) || query.Finds(searchedTexts(pr, m)...)) && !yield(m) {
-				return
-			}
-		}
-	}
-}
-
-// searchedTexts returns what members wrote in a meeting's notice and minutes. Final minutes have the signed text,
-// whatever has become of their draft.
-func searchedTexts(pr *api.Presenter, m meeting.Meeting) []string {
-	minutes, _ := m.Latest()
-	if !m.Final {
-		minutes.Doc, minutes.Version = m.Doc, pr.Coop.Library().Version(m.Doc)
-	}
-	texts := []string{m.Title, m.Place, agendasOf(pr)[m.ID], searchedText(pr, minutes.Doc, minutes.Version)}
-	addenda, _ := pr.State.Meetings.Addenda.Get(m.ID)
-	for _, a := range addenda.Signed {
-		texts = append(texts, a.Text)
-	}
-	for _, id := range pr.State.Proposals.PollsOfMeeting(m.ID) {
-		p, _ := pr.State.Proposals.Proposals.Get(id)
-		texts = append(texts, p.Title)
-	}
-	return texts
-}
-
-// agendasOf returns the agenda of each meeting. Minutes are written over it, so reading one replays edits.
-func agendasOf(pr *api.Presenter) map[record.ID]string {
-	meetings := pr.State.Meetings.Meetings
-	return view.Derive(pr.View, "agendas", meetings.Identity(), func() map[record.ID]string {
-		agendas := map[record.ID]string{}
-		for id, m := range meetings.All() {
-			agendas[id] = searchedText(pr, m.Doc, m.Agenda)
-		}
-		return agendas
-	})
-}
-
-func searchedText(pr *api.Presenter, doc record.ID, version []record.ID) string {
-	if draft, ok := pr.State.Texts.Get(doc); ok && slices.Equal(version, pr.Coop.Library().Version(doc)) {
-		return draft.Text // which saves replaying its edits
-	}
-	text, _ := decide.MeetingText(pr.View, doc, version) // an unreadable text matches nothing
-	return text
 }
 
 func presentMeetingSummary(pr *api.Presenter, m meeting.Meeting) MeetingSummary {

@@ -8,7 +8,6 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/rules/listing"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
 	"coop/crdt/rules/tally"
@@ -214,13 +213,14 @@ func ListProposals(pr *api.Presenter, q ProposalsRequest) (out ProposalsResponse
 			return out, err
 		}
 	}
-	query := listing.NewQuery(q.Search, "")
+	hasWords := proposalMatcher(pr, q.Search)
 	out.Incomplete = pr.SearchWarning(q.Search)
 	wanted := func(id record.ID) bool {
+		if !hasWords(id) {
+			return false
+		}
 		p, _ := pr.State.Proposals.Proposals.Get(id)
-		text, _ := pr.State.Texts.Get(p.Doc)
-		return query.Finds(p.Title, text.Text) && (q.About == "" || targetsMember(p, about)) &&
-			!view.PartOfFounding(pr.State, p)
+		return (q.About == "" || targetsMember(p, about)) && !view.PartOfFounding(pr.State, p)
 	}
 	rows := proposalsWithStatus(pr, proposal.Status(q.Status))
 	for ; len(rows) > 0 && pr.SortableTime(rows[0].Rank) != rows[0].Rank; rows = rows[1:] { // dated in the future

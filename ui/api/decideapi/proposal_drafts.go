@@ -2,7 +2,6 @@ package decideapi
 
 import (
 	"coop/crdt/record"
-	"coop/crdt/rules/listing"
 	"coop/crdt/rules/proposal"
 	"coop/node/service/decide"
 	"coop/node/view"
@@ -44,11 +43,10 @@ func listDrafts(pr *api.Presenter, q DraftsRequest) (out DraftsResponse, err err
 		return out, err
 	}
 	proposed := decide.ProposalsByText(pr.View)
-	query := listing.NewQuery(q.Search, "")
-	for _, t := range pr.State.Texts.All() {
+	for _, t := range searchTexts(pr, q.Search) {
 		_, gone := proposed[t.ID]
 		gone = gone || (q.Listed && decide.IsRetired(t.Title))
-		if !gone && !pr.State.Meetings.Drafts.Has(t.ID) && pr.SeesText(t.ID) && query.Finds(t.Title, t.Text) {
+		if !gone && !pr.State.Meetings.Drafts.Has(t.ID) && pr.SeesText(t.ID) {
 			page.Offer(t)
 		}
 	}

@@ -191,7 +191,9 @@ func listHours(pr *api.Presenter, q HoursRequest) (out HoursResponse, err error)
 	} else if q.ToConfirm {
 		all = slices.Values(work.HoursToConfirm(pr.View))
 	} else if search != "" {
-		all = slices.Values(hoursThatMayHave(pr, search))
+		all = work.HoursThatMayHave(pr.View, search, func(worker record.ID) bool {
+			return pr.Sees(worker) && cmp.Or(only.worker, worker) == worker
+		})
 	} else if last, unknown := work.FindHours(pr.State, q.After); unknown == nil {
 		all = pr.State.Hours.Before(only.worker, last.Rank)
 	}
@@ -213,22 +215,6 @@ func listHours(pr *api.Presenter, q HoursRequest) (out HoursResponse, err error)
 			return presentHoursEntry(pr, e)
 		})
 	return out, err
-}
-
-// hoursThatMayHave returns the entries whose note has a folded text, and the absences, whose notes may be sealed.
-// They come newest first. Reading the tables in their own order is several times faster than following the index.
-func hoursThatMayHave(pr *api.Presenter, search string) (all []hours.Entry) {
-	isAbsence := map[record.ID]bool{}
-	for id := range pr.State.Hours.Absences() {
-		isAbsence[id] = true
-	}
-	for id, e := range pr.State.Hours.Entries.All() {
-		if isAbsence[id] || strings.Contains(text.Fold(e.Note), search) {
-			all = append(all, e)
-		}
-	}
-	slices.SortFunc(all, func(a, b hours.Entry) int { return cmp.Or(cmp.Compare(b.Rank, a.Rank), b.ID.Compare(a.ID)) })
-	return all
 }
 
 func getHoursEntry(pr *api.Presenter, q api.IDRequest) (out HoursEntryResponse, err error) {

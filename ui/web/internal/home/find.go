@@ -1,7 +1,6 @@
 package home
 
 import (
-	"math"
 	"slices"
 	"strings"
 
@@ -116,7 +115,7 @@ func (p *searchPage) search(pr *api.Presenter, r *kit.Request, words string) (er
 		return err
 	}
 	p.ShopItems = findShopItems(pr, words)
-	p.Payments = findOwnPayments(pr, words)
+	p.Payments = booksapi.FindOwnPayments(pr, words, maxResultsPerKind)
 	p.Help = help.Embedded().Search(words)
 	p.Items = nil
 	for _, t := range service.FindItems(pr.View, words, maxResultsPerKind) {
@@ -133,20 +132,6 @@ func findShopItems(pr *api.Presenter, words string) (found []shelf.Item) {
 	for _, item := range pr.State.Shop.Items.All() {
 		if len(found) < maxResultsPerKind && query.Finds(item.Name, item.Code) {
 			found = append(found, item)
-		}
-	}
-	return found
-}
-
-// findOwnPayments returns the user's latest payments whose notes have the words.
-func findOwnPayments(pr *api.Presenter, words string) (found []api.Payment) {
-	query := listing.NewQuery(words, "")
-	for p := range pr.State.Ledger.LatestOf(pr.Me.ID, math.MaxUint64) {
-		if p.Note != "" && query.Finds(p.Note) {
-			found = append(found, pr.Payment(p))
-		}
-		if len(found) == maxResultsPerKind {
-			break
 		}
 	}
 	return found
