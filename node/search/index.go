@@ -1,7 +1,6 @@
 package search
 
 import (
-	"bytes"
 	"cmp"
 	"iter"
 	"slices"
@@ -53,7 +52,6 @@ func Find[V any](v *view.View, s Source[V], matches func(*Entry) bool) iter.Seq[
 		all.described++
 		if e := s.Describe(id, row); len(e.Text) > 0 || len(e.Keys) > 0 {
 			e.ID = id
-			e.Text = bytes.Clone(e.Text) // without spare capacity
 			fresh = append(fresh, e)
 		}
 	}
@@ -119,6 +117,7 @@ func (x *index) remove(ids []record.ID, keys map[Key]bool) map[record.ID]bool {
 // insert merges fresh into the entries. It works from the end, and so moves only those that sort after a fresh one.
 func (x *index) insert(fresh []Entry) {
 	slices.SortFunc(fresh, compareEntries)
+	pack(fresh)
 	old := len(x.entries) - 1
 	x.entries = append(x.entries, fresh...)
 	for to, next := len(x.entries)-1, len(fresh)-1; next >= 0; to-- {
@@ -129,6 +128,24 @@ func (x *index) insert(fresh []Entry) {
 			x.entries[to] = fresh[next]
 			next--
 		}
+	}
+}
+
+// pack moves the texts and the keys of entries side by side. They were allocated in the order of their table, so a
+// search would otherwise miss the processor's cache at every entry.
+func pack(entries []Entry) {
+	var textLen, keysLen int
+	for _, e := range entries {
+		textLen += len(e.Text)
+		keysLen += len(e.Keys)
+	}
+	texts := make([]byte, 0, textLen)
+	keys := make([]Key, 0, keysLen)
+	for i, e := range entries {
+		texts = append(texts, e.Text...)
+		keys = append(keys, e.Keys...)
+		entries[i].Text = texts[len(texts)-len(e.Text):]
+		entries[i].Keys = keys[len(keys)-len(e.Keys):]
 	}
 }
 
