@@ -144,7 +144,7 @@ func (n *Net) reviewSite() (crossings []*session) {
 func (n *Net) measureSessions() (all []*session) {
 	for p, s := range n.byPeer {
 		s.near, s.slow = false, false
-		if !s.live || !s.allowed || !s.hasLinkFrames() {
+		if !s.live || !s.allowed {
 			continue
 		}
 		c := s.stream.Conn()

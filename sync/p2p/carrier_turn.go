@@ -39,7 +39,7 @@ func (n *Net) ownTurn() (t turn) {
 			continue
 		}
 		s := n.byPeer[p]
-		awaitsReport := s != nil && s.live && s.allowed && s.hasLinkFrames() && s.heard == nil
+		awaitsReport := s != nil && s.live && s.allowed && s.heard == nil
 		holdsTurn := func(c network.Conn) bool {
 			return time.Since(c.Stat().Opened) < maxTurn && n.needsTurn(distance(c), c.RemoteMultiaddr())
 		}

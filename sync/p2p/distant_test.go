@@ -1,17 +1,13 @@
 package p2p_test
 
 import (
-	"context"
 	"errors"
 	"io"
 	"net"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/libp2p/go-libp2p/core/network"
-	"github.com/libp2p/go-libp2p/core/peer"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
@@ -90,33 +86,6 @@ func TestCrossingDistantDialsMakeOneConnection(t *testing.T) {
 		t.Logf("%d connections and %d sessions", connections, sessions)
 	}
 	t.Error("both dials went on")
-}
-
-// Releases up to 0.5 have only the protocol without link frames.
-func TestDistantPeerWithoutLinkFramesGetsASession(t *testing.T) {
-	tier.Long(t)
-	t.Parallel()
-	ana := start(t, "Ana")
-	seed := seedOf("old")
-	old := must(p2p.BareHost(seed))
-	for old.ID() < ana.net.Host().ID() { // Ana must be the opener
-		old.Close()
-		seed[0]++
-		old = must(p2p.BareHost(seed))
-	}
-	defer old.Close()
-	var greeted atomic.Bool
-	old.SetStreamHandler("/coop/sync/1", func(s network.Stream) {
-		_, err := s.Read(make([]byte, 1))
-		greeted.Store(err == nil)
-	})
-	ana.net.SeemDistant(t)
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
-	defer cancel()
-	if err := old.Connect(ctx, *must(peer.AddrInfoFromString(tcpOf(t, ana)))); err != nil {
-		t.Fatal(err)
-	}
-	until(t, "the old peer gets a hello", greeted.Load)
 }
 
 func TestDistantListenerSaysNothingBeforeTheProposal(t *testing.T) {

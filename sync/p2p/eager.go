@@ -101,7 +101,7 @@ func socketOf(c net.Conn) net.Conn {
 	return c
 }
 
-// eagerStream is a session stream whose hello goes out with the proposal of linkProtocolID. If the peer refuses that
+// eagerStream is a session stream whose hello goes out with the proposal of protocolID. If the peer refuses that
 // protocol, the first read fails.
 type eagerStream struct {
 	network.Stream
@@ -111,15 +111,14 @@ type eagerStream struct {
 func (s eagerStream) Read(b []byte) (int, error)  { return s.lazy.Read(b) }
 func (s eagerStream) Write(b []byte) (int, error) { return s.lazy.Write(b) }
 
-// proposeEagerly turns the first session stream of a distant connection into an [eagerStream], and returns false for
-// any other. A peer that lacks link frames therefore refuses only once.
+// proposeEagerly turns a session stream of a distant connection into an [eagerStream], and returns false for any other.
 func proposeEagerly(s network.Stream) (network.Stream, bool) {
 	var m *meter
-	if !s.Conn().As(&m) || !isDistant(m.socket()) || m.proposedEagerly.Swap(true) {
+	if !s.Conn().As(&m) || !isDistant(m.socket()) {
 		return nil, false
 	}
-	if s.SetProtocol(linkProtocolID) != nil {
+	if s.SetProtocol(protocolID) != nil {
 		return nil, false
 	}
-	return eagerStream{s, multistream.NewMSSelect(s, protocol.ID(linkProtocolID))}, true
+	return eagerStream{s, multistream.NewMSSelect(s, protocol.ID(protocolID))}, true
 }

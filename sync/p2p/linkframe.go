@@ -12,8 +12,8 @@ import (
 	"coop/sync/wire"
 )
 
-// A session of linkProtocolID also has link frames, which the replica never sees. Each is a kind, a length of two bytes
-// and a payload. The frames of package wire start with a zero byte.
+// A session also has link frames, which the replica never sees. Each is a kind, a length of two bytes and a payload.
+// The frames of package wire start with a zero byte.
 const (
 	frameReport   = 1 + iota // a [report]
 	frameOffer               // the id of a blob that the sender now has
@@ -35,8 +35,6 @@ const (
 )
 
 var errLinkFrame = errors.New("malformed or unexpected link frame")
-
-func (s *session) hasLinkFrames() bool { return s.stream.Protocol() == linkProtocolID }
 
 // frameQueue holds the link frames that a session has yet to write. It is safe for concurrent use.
 type frameQueue struct {
@@ -166,7 +164,7 @@ func (n *Net) writeLinkFrames(s *session) error {
 // sendsInParts reports whether a message would hold up others for long.
 func (s *session) sendsInParts(m wire.Message) bool {
 	piece, ok := m.(wire.Piece)
-	if !ok || len(piece.Bytes) <= minPartBytes || !s.hasLinkFrames() {
+	if !ok || len(piece.Bytes) <= minPartBytes {
 		return false
 	}
 	c := s.stream.Conn()
@@ -200,7 +198,7 @@ func (n *Net) newFrameReader(s *session, in io.Reader) *frameReader {
 		allowed: func() bool {
 			n.mu.Lock()
 			defer n.mu.Unlock()
-			return s.hasLinkFrames() && s.live && (s.allowed || s.over) // a frame may cross this node's bye
+			return s.live && (s.allowed || s.over) // a frame may cross this node's bye
 		},
 		onReport: func(r report) {
 			n.mu.Lock()

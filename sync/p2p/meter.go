@@ -35,8 +35,6 @@ type meter struct {
 	unanswered atomic.Int64  // bytes read since the last write
 	receiptDue *time.Timer   // nil until yamux runs
 	opening    opening       // used only by Write, whose calls Noise serializes
-
-	proposedEagerly atomic.Bool // see [proposeEagerly]
 }
 
 // socket returns the connection as the transport has made it.

@@ -35,7 +35,6 @@ import (
 	"github.com/libp2p/go-libp2p/core/event"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
-	"github.com/libp2p/go-libp2p/core/protocol"
 	"github.com/libp2p/go-libp2p/gologshim"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/relay"
 	"github.com/libp2p/go-libp2p/p2p/protocol/holepunch"
@@ -49,8 +48,7 @@ import (
 )
 
 const (
-	protocolID     = "/coop/sync/1"
-	linkProtocolID = "/coop/sync/1.1" // the same with link frames; see [frameReader]
+	protocolID = "/coop/sync/1.1"
 
 	addrsPerPeer = 8 // addresses kept per peer; enough for a machine with a few interfaces
 
@@ -209,8 +207,7 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 
 // Start listens and starts looking for peers. An error names the address that could not be used.
 func (n *Net) Start() error {
-	n.host.SetStreamHandlerMatch(protocolID,
-		func(id protocol.ID) bool { return id == protocolID || id == linkProtocolID }, n.accept)
+	n.host.SetStreamHandler(protocolID, n.accept)
 	n.host.Network().Notify(&network.NotifyBundle{
 		ConnectedF:    func(_ network.Network, c network.Conn) { n.connected(c) },
 		DisconnectedF: func(_ network.Network, c network.Conn) { n.left(c); n.lost(c) },

@@ -542,7 +542,7 @@ func TestBadStreamsAreClosed(t *testing.T) {
 			t.Parallel()
 			ana := start(t, "Ana")
 			h := stranger(t, ana, true)
-			s := must(h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1"))
+			s := must(h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1.1"))
 			if _, err := s.Write(c.bytes); err != nil {
 				t.Fatal(err)
 			}
@@ -586,7 +586,7 @@ func TestBadStreamsAreClosed(t *testing.T) {
 func TestStreamFromWrongSideIsRefused(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, false)
-	s, err := h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1")
+	s, err := h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1.1")
 	if err != nil {
 		return // closed even before that
 	}
@@ -711,7 +711,7 @@ func double(t *testing.T, name string, h host.Host, to *node) network.Stream {
 	t.Helper()
 	r := copyOf(t, name, h)
 	id := connect(t, h, to)
-	s := must(h.NewStream(t.Context(), id, "/coop/sync/1"))
+	s := must(h.NewStream(t.Context(), id, "/coop/sync/1.1"))
 	codec := must(wire.NewCodec())
 	r.Connected(time.Now(), 1, []byte(id), true)
 	for len(to.live()) == 0 {
@@ -819,7 +819,7 @@ func TestStopLeavesNothingRunning(t *testing.T) {
 			ana, bo := start(t, "Ana", func(o *options) { o.listen = "127.0.0.1:0" }), start(t, "Bo")
 			bo.dial(ana)
 			h := stranger(t, ana, true)
-			must(h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1"))
+			must(h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1.1"))
 		})
 	}
 	round() // starts the libraries' one-time goroutines

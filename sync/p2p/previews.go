@@ -15,7 +15,7 @@ import (
 	"coop/sync/replica"
 )
 
-// Previews of unsigned typing travel beside the session, so that older nodes never see them (docs/protocol/writing.md).
+// Previews of unsigned typing travel beside the session (docs/protocol/writing.md).
 // Each side opens one stream when it first needs it, and there each of its previews gets one answer.
 const (
 	previewProtocol   = "/coop/preview/1"

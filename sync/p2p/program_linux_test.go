@@ -108,8 +108,8 @@ func TestFloodedProgramStaysBounded(t *testing.T) {
 	bomb := append([]byte{0}, wire.Encode(wire.Records{Records: slices.Repeat([]*record.Record{forged}, 500)})...)
 	bomb = append(binary.BigEndian.AppendUint32(nil, uint32(len(bomb))), bomb...)
 	for n := range places {
-		throw(t, idle(t, addr), "/coop/sync/1", 100, func(int) []byte { return nil })
-		throw(t, idle(t, addr), "/coop/sync/1", 100, func(int) []byte { return bomb })
+		throw(t, idle(t, addr), "/coop/sync/1.1", 100, func(int) []byte { return nil })
+		throw(t, idle(t, addr), "/coop/sync/1.1", 100, func(int) []byte { return bomb })
 		throw(t, idle(t, addr), "/meshsub/1.2.0", 100, func(i int) []byte { return subscriptions(100*n+i, 2000) })
 	}
 	for range 2 * places {

@@ -132,12 +132,11 @@ func (n *Net) newStream(p peer.ID) (network.Stream, error) {
 	if eager, ok := proposeEagerly(s); ok {
 		return eager, nil
 	}
-	var agreed protocol.ID
 	if err = s.SetDeadline(time.Now().Add(connectTimeout)); err == nil {
-		agreed, err = multistream.SelectOneOf([]protocol.ID{linkProtocolID, protocolID}, s)
+		err = multistream.SelectProtoOrFail(protocol.ID(protocolID), s)
 	}
 	if err == nil {
-		err = s.SetProtocol(agreed)
+		err = s.SetProtocol(protocolID)
 	}
 	if err == nil {
 		err = s.SetDeadline(time.Time{})

@@ -93,7 +93,7 @@ func TestStrangerWithManyStreamsIsDisconnected(t *testing.T) {
 		if err != nil {
 			break
 		}
-		_, _ = s.Write([]byte("\x13/multistream/1.0.0\n\x0d/coop/sync/1\n"))
+		_, _ = s.Write([]byte("\x13/multistream/1.0.0\n\x0f/coop/sync/1.1\n"))
 		_ = s.CloseWrite()
 		_, _ = io.Copy(io.Discard, s) // drain the stream
 		_ = s.Reset()
@@ -187,7 +187,7 @@ func TestCostlyFramesOfStrangersAreNotRead(t *testing.T) {
 				t.Parallel()
 				ana := start(t, "Ana")
 				h := stranger(t, ana, true)
-				s := must(h.NewStream(t.Context(), connect(t, h, ana), "/coop/sync/1"))
+				s := must(h.NewStream(t.Context(), connect(t, h, ana), "/coop/sync/1.1"))
 				_, _ = s.Write(append(slices.Clone(first), c.bytes...))
 				_, _ = io.Copy(io.Discard, s)
 				until(t, "the session ends", func() bool { return ana.ended.Load() > 0 })
@@ -244,7 +244,7 @@ func TestRepeatedHellosGainNoTime(t *testing.T) {
 	c := h.Network().ConnsToPeer(id)[0]
 	until(t, "the stranger is thrown out", func() bool {
 		if s, err := c.NewStream(t.Context()); err == nil {
-			_, _ = s.Write([]byte("\x13/multistream/1.0.0\n\x0d/coop/sync/1\n"))
+			_, _ = s.Write([]byte("\x13/multistream/1.0.0\n\x0f/coop/sync/1.1\n"))
 			time.Sleep(2 * time.Second)
 			_ = s.Reset()
 		}
@@ -259,7 +259,7 @@ func TestEarlierWelcomeKeepsNoConnectionOpen(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
 	s := double(t, "Bo", h, ana)
-	again := must(h.NewStream(t.Context(), s.Conn().RemotePeer(), "/coop/sync/1"))
+	again := must(h.NewStream(t.Context(), s.Conn().RemotePeer(), "/coop/sync/1.1"))
 	_, _ = again.Write([]byte("\x00"))
 	until(t, "the new session takes the place of the first", func() bool { return ana.ended.Load() == 1 })
 	_ = again.Reset()
@@ -356,7 +356,7 @@ func TestReconnectsOfRemovedDeviceAreCheap(t *testing.T) {
 	r, last := copyOf(t, "Bo", h), replica.SessionID(0)
 	knock := func() {
 		id := connect(t, h, ana)
-		s := must(h.NewStream(t.Context(), id, "/coop/sync/1"))
+		s := must(h.NewStream(t.Context(), id, "/coop/sync/1.1"))
 		codec := must(wire.NewCodec())
 		last++
 		r.Connected(time.Now(), last, []byte(id), true)

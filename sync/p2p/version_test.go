@@ -23,7 +23,7 @@ func TestOtherVersionIsNamed(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			ana := start(t, "Ana")
 			h := stranger(t, ana, false)
-			h.SetStreamHandler("/coop/sync/1", func(s network.Stream) {
+			h.SetStreamHandler("/coop/sync/1.1", func(s network.Stream) {
 				defer s.Close()
 				_, _ = s.Write(must(hex.DecodeString(c.hello)))
 				_, _ = io.Copy(io.Discard, s)
