@@ -1,7 +1,6 @@
 package replica
 
 import (
-	"bytes"
 	"slices"
 	"time"
 
@@ -17,7 +16,7 @@ import (
 // slowHandshake is the time until the peer's show from which news is worth the bytes that it may waste.
 const slowHandshake = 400 * time.Millisecond
 
-// newsMarker ends the nonce of a node that understands [wire.News]. Release 0.9 rejects a hello with another field.
+// newsMarker ends every nonce. Release 0.10 exchanges [wire.News] only with a peer whose nonce has it.
 var newsMarker = []byte("news")
 
 // news is the state of a session's exchange of [wire.News].
@@ -26,15 +25,13 @@ type news struct {
 	answering bool // whether acknowledgements go to the peer as news, because gossip may not reach it yet
 }
 
-func (s *session) understandsNews() bool { return bytes.HasSuffix(s.peerNonce[:], newsMarker) }
-
 // expectsNews reports whether the peer may send news. Its first message may cross this node's ask or wait.
-func (s *session) expectsNews() bool { return s.understandsNews() && (s.welcomed || !s.news.received) }
+func (s *session) expectsNews() bool { return s.welcomed || !s.news.received }
 
 // sendOpeningNews sends a peer that has just been accepted the records that it has not acknowledged, if they are few
 // and acts are pending.
 func (r *Replica) sendOpeningNews(s *session) {
-	worthwhile := s.understandsNews() && s.pace.handshake >= slowHandshake
+	worthwhile := s.pace.handshake >= slowHandshake
 	if !worthwhile || !r.joined || s.blind || r.coop.Provisional() == 0 {
 		return
 	}

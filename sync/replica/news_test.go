@@ -35,9 +35,8 @@ func (w *world) dialSlowly(a, b *node) *link {
 
 func hasNews(ms []wire.Message) bool { return strings.Contains(kinds(ms), "news") }
 
-// greetSlowly proves the network secret a second after connecting, with a nonce that ends as given.
-func (p *peer) greetSlowly(nonceEnd string) *peer {
-	copy(p.nonce[len(p.nonce)-len(nonceEnd):], nonceEnd)
+// greetSlowly proves the network secret a second after connecting.
+func (p *peer) greetSlowly() *peer {
 	p.to.w.now = p.to.w.now.Add(time.Second)
 	return p.greet()
 }
@@ -109,15 +108,23 @@ func TestOtherBacklogsAreOnlyPulled(t *testing.T) {
 	}
 }
 
-func TestNewsGoesOnlyToAnAcceptedPeerThatUnderstandsIt(t *testing.T) {
-	for name, c := range map[string]struct{ nonceEnd, device, want string }{
-		"this release":      {"news", "device Ana", "news welcome"},
-		"release 0.9":       {"", "device Ana", "welcome"},
-		"an unknown device": {"news", "device Mal", "ask"},
+// TestNonceAnnouncesNews checks the marker without which release 0.10 refuses news.
+func TestNonceAnnouncesNews(t *testing.T) {
+	w, teller, _ := partedPair(t)
+	nonce := w.call(teller, "Bo", true).theirs
+	if !bytes.HasSuffix(nonce[:], []byte("news")) {
+		t.Errorf("the nonce is %q", nonce)
+	}
+}
+
+func TestNewsGoesOnlyToAnAcceptedPeer(t *testing.T) {
+	for name, c := range map[string]struct{ device, want string }{
+		"a member's device": {"device Ana", "news welcome"},
+		"an unknown device": {"device Mal", "ask"},
 	} {
 		w, _, payer := partedPair(t)
 		payer.writeAny("note", nil)
-		p := w.call(payer, name, true).greetSlowly(c.nonceEnd)
+		p := w.call(payer, name, true).greetSlowly()
 		if hasNews(p.received) {
 			t.Errorf("%s got news before its show", name)
 		}
@@ -131,13 +138,13 @@ func TestNewsFromAPeerThatIsNotWelcomedIsIgnoredOnce(t *testing.T) {
 	w, teller, payer := partedPair(t)
 	news := wire.News{Records: []*record.Record{payer.writeAny("note", nil)}}
 
-	early := w.call(teller, "early", true).greetSlowly("news")
+	early := w.call(teller, "early", true).greetSlowly()
 	early.say(news)
 	if !early.closed {
 		t.Error("news before the show is tolerated")
 	}
 
-	p := w.call(teller, "Mal", true).greetSlowly("news")
+	p := w.call(teller, "Mal", true).greetSlowly()
 	p.say(p.showMessage(keyOf("device Mal")))
 	p.say(news)
 	if p.closed {
@@ -156,7 +163,7 @@ func TestPeersHearOfNewsAtOnce(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]
 	w.dial(ana, chi)
-	p := w.call(ana, "Bo", true).greetSlowly("news")
+	p := w.call(ana, "Bo", true).greetSlowly()
 	p.say(p.showMessage(bo.key))
 	listing := bo.writeAny(document.KindCreate, offer())
 	p.say(wire.News{Records: []*record.Record{listing}})

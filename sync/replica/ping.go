@@ -14,7 +14,7 @@ const pingPause = time.Minute
 
 // Ping asks the tellers to show that they can be reached, also through other nodes. A ping is an acknowledgement that
 // acknowledges nothing, so it has no effect on the state. A teller answers with an acknowledgement that has the ping
-// in its causal history. Tellers that run an older program do not answer.
+// in its causal history.
 func (r *Replica) Ping(now time.Time) error {
 	rec, err := r.Write(now, coop.KindAck, nil)
 	if err == nil && !isPing(rec) { // it merged other heads, and the next one has none left to merge
