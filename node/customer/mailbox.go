@@ -119,11 +119,12 @@ type Mailbox struct {
 	all     []Envelope
 }
 
-// OpenMailbox reads the folder dir. The function send emails a letter, and reports whether it could. The mailbox is
-// usable even if some files could not be read.
-func OpenMailbox(dir string, send func(Letter) bool) (*Mailbox, error) {
+// OpenMailbox reads the folder dir. The function send emails a letter, and reports whether it could. The function word
+// writes the letter for an update, and returns false if the host's records show another stage. The mailbox is usable
+// even if some files could not be read.
+func OpenMailbox(dir string, send func(Letter) bool, word func(Update) (Letter, bool)) (*Mailbox, error) {
 	all, err := readFolder[Envelope](folder(dir))
-	return &Mailbox{folder: folder(dir), send: send, all: all}, err
+	return &Mailbox{folder: folder(dir), send: send, word: word, all: all}, err
 }
 
 // Add stores all of one customer's envelopes durably, or none. It ignores an order whose receipt it has.
@@ -207,7 +208,7 @@ func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) 
 	}
 	if u := in.Update; u != nil && u.First {
 		in.Update = nil
-		if in.Letter != nil && in.Letter.ID == u.ID && m.word != nil {
+		if in.Letter != nil && in.Letter.ID == u.ID {
 			if l, current := m.word(*u); current {
 				l.Stage = u.Stage
 				in.Letter = &l

@@ -26,15 +26,12 @@ type Update struct {
 	Was    string `json:"-"`                 // the stage of a job that its customer knows; the host sets it
 }
 
-// The results of an [Update]. A host of release 0.4 gives none.
+// The results of an [Update]. It is empty if the host has sent no email for another reason.
 const (
 	updateEmailed = "emailed"
 	updateLater   = "later" // the host does not have that stage yet
 	updateHeld    = "held"  // the customer was told that the booking is declined
 )
-
-// WordUpdatesWith sets how the host words an update. word returns false if its records show another stage.
-func (m *Mailbox) WordUpdatesWith(word func(Update) (Letter, bool)) { m.word = word }
 
 // nextUpdate returns a change of a committed sale of which its customer has not been told, or nil.
 func (b *Book) nextUpdate(s *coop.State) *Update {
@@ -86,9 +83,6 @@ func (b *Book) noteUpdate(u Update, result string, now time.Time) error {
 func (m *Mailbox) sendUpdate(from record.Key, u Update) (result string, err error) {
 	m.sending.Lock()
 	defer m.sending.Unlock()
-	if m.word == nil {
-		return "", nil
-	}
 	if e := m.find(u.ID); e.isBooking() {
 		return m.sendJobUpdate(from, e, u)
 	}

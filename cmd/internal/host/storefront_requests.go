@@ -26,15 +26,10 @@ const letterTimeout = 12 * time.Second
 // serveRequests lets sellers fetch and answer their customers' requests from an always-on node.
 func (i *Instance) serveRequests() {
 	var err error
-	if i.mailbox, err = customer.OpenMailbox(keys.MailboxDir(i.dataDir.Dir()), i.emailCustomer); err != nil {
+	i.mailbox, err = customer.OpenMailbox(keys.MailboxDir(i.dataDir.Dir()), i.emailCustomer, i.wordUpdate)
+	if err != nil {
 		i.host.Log.Warn("some customers' requests were skipped", "error", err)
 	}
-	i.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		_ = i.Node.Read(i.ctx, func(v *view.View) { // it is not current if the node has stopped
-			l, current = ordersapi.UpdateLetter(api.NewPresenter(v, words.Speaker{Language: words.English}), u)
-		})
-		return l, current
-	})
 	i.mailbox.FindSellersWith(func(seller record.ID) []record.Key {
 		devices, _ := readJoined(i.ctx, i.Node, func(v *view.View) ([]record.Key, error) {
 			return sales.SellersDevices(v, seller), nil
@@ -100,4 +95,12 @@ func (i *Instance) emailCustomer(l customer.Letter) bool {
 	})
 	message := mail.Message{FromName: shop, To: l.To, Subject: l.Subject, Body: l.Body, Date: i.host.Now()}
 	return cmp.Or(unreadable, err) == nil && account != mail.Account{} && account.Send(ctx, message) == nil
+}
+
+// wordUpdate returns the letter that tells a customer of a change, and whether this node's records show that change.
+func (i *Instance) wordUpdate(u customer.Update) (l customer.Letter, current bool) {
+	_ = i.Node.Read(i.ctx, func(v *view.View) { // it is not current if the node has stopped
+		l, current = ordersapi.UpdateLetter(api.NewPresenter(v, words.Speaker{Language: words.English}), u)
+	})
+	return l, current
 }

@@ -64,10 +64,6 @@ func newBookingHost(t *testing.T) *bookingHost {
 	h.sign(h.ana, billing.SetUpBilling{Address: new("1 Mill Lane")})
 	h.service = h.sign(h.bo, work.SaveService{Title: new("Cleaning"), Price: "24 euro", Per: "hour"})
 	h.restart()
-	h.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		h.view(func(pr *api.Presenter) { l, current = ordersapi.UpdateLetter(pr, u) })
-		return l, current
-	})
 	h.FindSellersWith(func(seller record.ID) []record.Key {
 		return nodetest.Ask(first, func(v *view.View) []record.Key { return sales.SellersDevices(v, seller) })
 	})

@@ -27,14 +27,10 @@ func millList(rye string) orders.SupplierFile {
 	return orders.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\nrye,Rye," + rye + " euro\n")}
 }
 
-// openRyeOrder opens a public order, and lets the host word its emails.
+// openRyeOrder opens a public order.
 func (h *shopHost) openRyeOrder() string {
 	id := h.do(h.ana, orders.OpenOrder{SupplierFile: millList("1.50"), Title: "Flour"})
 	h.decide("storefront:supplier=Mill,address=shop.example.org")
-	h.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		h.view(func(pr *api.Presenter) { l, current = ordersapi.UpdateLetter(pr, u) })
-		return l, current
-	})
 	return id
 }
 

@@ -26,6 +26,8 @@ type shopHost struct {
 	t    *testing.T
 	dir  string
 	sent []customer.Letter
+
+	isBehind bool // whether the host's records lack the sellers' changes
 }
 
 func newShopHost(t *testing.T) (h *shopHost, ana, bo banker) {
@@ -50,8 +52,16 @@ func (h *shopHost) restart() {
 	h.Mailbox, err = customer.OpenMailbox(h.dir, func(l customer.Letter) bool {
 		h.sent = append(h.sent, l)
 		return strings.Contains(l.To, "@")
-	})
+	}, h.wordUpdate)
 	h.check(err)
+}
+
+func (h *shopHost) wordUpdate(u customer.Update) (l customer.Letter, current bool) {
+	if h.isBehind {
+		return l, false
+	}
+	h.view(func(pr *api.Presenter) { l, current = ordersapi.UpdateLetter(pr, u) })
+	return l, current
 }
 
 // seal returns an order for some bottles of oil.
@@ -142,7 +152,9 @@ func TestRequestIsAnsweredByHand(t *testing.T) {
 	id := h.order(1, "zelda@example.org")
 	sold := askBank(ana, ordersapi.AcceptRequestRoute, ordersapi.AcceptRequestRequest{ID: id.ID, Amount: "40"}).Sale.String()
 	h.do(h.ana, sales.RepriceSale{Sale: sold, Amount: "4"})
+	h.isBehind = true
 	h.exchange(h.ana)
+	h.isBehind = false
 	r := askBank(ana, ordersapi.RequestRoute, id)
 	ana.shows("0 yours true true", len(h.sent), r.Reply, strings.Contains(r.Message, "4,00"), ana.hasTask(sales.TaskRequest))
 

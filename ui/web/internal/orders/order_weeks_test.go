@@ -21,7 +21,10 @@ import (
 	"coop/node/service/sales"
 	"coop/node/start"
 	"coop/node/view"
+	"coop/ui/api"
+	"coop/ui/api/ordersapi"
 	"coop/ui/web/internal/webtest"
+	"coop/ui/words"
 )
 
 // A weeklyGood is what everyone orders each week. Its net price in cents changes by rise from week to week.
@@ -87,8 +90,16 @@ func newFoodWeeks(t *testing.T) *foodWeeks {
 		c.ana.Does(banking.EnterBankLine{Account: "Bank", Amount: "150", Other: name})
 	}
 	c.confirmEntries(c.households[2:4]...)
-	c.mailbox, _ = customer.OpenMailbox(t.TempDir(), func(customer.Letter) bool { return true })
+	c.mailbox, _ = customer.OpenMailbox(t.TempDir(), func(customer.Letter) bool { return true }, c.wordUpdate)
 	return c
+}
+
+// wordUpdate lets Ana's node stand in for the host.
+func (c *foodWeeks) wordUpdate(u customer.Update) (l customer.Letter, current bool) {
+	_ = c.ana.Read(c.Context(), func(v *view.View) { // it is not current if the node has stopped
+		l, current = ordersapi.UpdateLetter(api.NewPresenter(v, words.Speaker{Language: words.English}), u)
+	})
+	return l, current
 }
 
 // sync connects some computers to the teller's, until they all have its records.

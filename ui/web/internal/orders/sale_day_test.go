@@ -79,14 +79,10 @@ func newBakery(t *testing.T) *bakeryWeeks {
 	c.mailbox, _ = customer.OpenMailbox(t.TempDir(), func(l customer.Letter) bool {
 		c.emails = append(c.emails, l)
 		return true
-	})
+	}, c.wordUpdate)
 	c.mailbox.FindSellersWith(func(seller record.ID) (devices []record.Key) {
 		c.view(func(pr *api.Presenter) { devices = sales.SellersDevices(pr.View, seller) })
 		return devices
-	})
-	c.mailbox.WordUpdatesWith(func(u customer.Update) (l customer.Letter, current bool) {
-		c.view(func(pr *api.Presenter) { l, current = ordersapi.UpdateLetter(pr, u) })
-		return l, current
 	})
 	return c
 }
