@@ -1,14 +1,13 @@
 // @ts-check
 // The service worker keeps one whole version of the app for use without internet, and passes the frame's requests to
 // the node. It also takes the place of the web UI's access control: see route.
-// The build appends hold.js, download.js, unpack.js and notifications.js.
+// The build appends download.js, unpack.js and notifications.js.
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self))
 
 // Installation fails unless every file arrives intact. Until then, the previous version stays in use.
 async function install() {
   try {
-    await checkMayReplace(worker)
     await Promise.all([...Object.keys(version.files).map(appFile), describeProgram()])
   } catch (error) {
     await reportFailure(String(error))
