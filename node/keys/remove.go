@@ -7,6 +7,9 @@ import (
 	"coop/node/files"
 )
 
+// rulesCheckedFile is an empty file that release 0.10 leaves in a data directory. Nothing reads it.
+const rulesCheckedFile = "rules-checked"
+
 // homeEntries lists the contents of a data directory in the order of removal. A
 // crash at any point leaves a directory that can be opened and removed again.
 var homeEntries = []string{

@@ -40,7 +40,6 @@ var actionsWithoutInput = []string{
 	"/sync/others sign", "/sync/connect ", "/messages/{id} mute",
 	"/network/setup invite", "/network/setup refuse",
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
-	"/homes continue", // it has no field
 }
 
 // noFolders is the letterbox of a computer on which no path exists.

@@ -92,12 +92,10 @@ func (c thisComputer) Upgrade(ctx context.Context, dir string, in start.UpgradeA
 
 func (c thisComputer) Folder() string { return c.dir }
 
-// Notices returns what stops if one of the listed folders is opened. The list of co-ops that is shown first also has
-// what [Group.TakeOver] has left undone.
+// Notices returns what [Group.TakeOver] has left undone. Only the list of co-ops that is shown first has them.
 func (c thisComputer) Notices() []error {
-	notices := c.group.noticesOfOldRules(c.group.host.KnownDirs())
 	if c.dir != "" {
-		return notices
+		return nil
 	}
-	return slices.Concat(c.group.Notices(), notices)
+	return c.group.Notices()
 }

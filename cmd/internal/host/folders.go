@@ -76,10 +76,7 @@ func Fill(dataDir *keys.DataDir, fill Filler) (words string, err error) {
 	if dataDir.Refilling() || (dataDir.Empty() && s.Count() > 0) {
 		return "", keys.Missing(filepath.Dir(dataDir.StoreDir()))
 	}
-	if words, err = fill(dataDir, s); err == nil {
-		_ = keys.MarkRulesChecked(dataDir.Dir()) // no older program has used it; without the mark, it is only checked
-	}
-	return words, err
+	return fill(dataDir, s)
 }
 
 // AppendTo returns the function with which package start stores a founding record.

@@ -26,7 +26,6 @@ type Group struct {
 	sample  sampleSlot
 
 	hubStarters sync.Map // a *hubStarter for each running node, by the absolute path of its folder
-	oldRules    sync.Map // the result of [Host.workStops], by folder
 	silent      sync.Map // the folders whose process has not answered the takeover
 
 	mu         sync.Mutex

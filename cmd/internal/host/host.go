@@ -58,8 +58,6 @@ type Observer interface {
 	ReadOnly(why error)
 	// Failed reports that a node that ran in the background has stopped.
 	Failed(dir string, why error)
-	// WorkStops gives the notice for a folder whose co-op must upgrade, before the folder is first changed.
-	WorkStops(notice error)
 }
 
 // A KeyringObserver is an [Observer] that also wants to know when opening a folder
@@ -226,7 +224,6 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 	if allowReadOnly {
 		f.store, err = h.OpenStore(f.dataDir)
 	} else {
-		h.sayWhatStops(dir)
 		f.store, err = store.Open(f.dataDir.StoreDir())
 	}
 	if err != nil {
@@ -247,7 +244,6 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 
 // OpenStore opens a folder's store, for reading only if the disk is full or read-only.
 func (h *Host) OpenStore(dataDir *keys.DataDir) (*store.Store, error) {
-	h.sayWhatStops(dataDir.Dir())
 	s, err := store.Open(dataDir.StoreDir())
 	if reason.Is(err, store.Full) || reason.Is(err, store.ReadOnly) {
 		if s, err = store.OpenFixed(dataDir.StoreDir(), err); err == nil {

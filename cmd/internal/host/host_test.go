@@ -29,7 +29,6 @@ var loopback = Network{Listen: []string{"127.0.0.1:0"}, NoMDNS: true}
 type strictObserver struct{ t testing.TB }
 
 func (strictObserver) Replaying(int, int)             {}
-func (o strictObserver) WorkStops(notice error)       { o.t.Errorf("notice: %v", notice) }
 func (o strictObserver) ReadOnly(why error)           { o.t.Errorf("read-only: %v", why) }
 func (o strictObserver) Failed(dir string, why error) { o.t.Errorf("%s failed: %v", dir, why) }
 

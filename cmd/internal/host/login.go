@@ -21,14 +21,12 @@ const (
 )
 
 // StartAtLogin starts the folders of a login entry in the background, and calls ready with a link to each. It returns
-// those that need a passphrase or have failed, and those whose work would stop without the user having been told.
+// those that need a passphrase or have failed.
 func (g *Group) StartAtLogin(s desktop.Service, ready func(dir, address string)) (waiting []string) {
 	var plain, inKeyring []string
 	for _, dir := range g.host.loginPlan().dirsOf(s) {
 		switch {
 		case !isIdle(dir):
-		case g.workStops(dir) != nil:
-			waiting = append(waiting, dir)
 		case keys.WantsKeyring(dir):
 			inKeyring = append(inKeyring, dir)
 		default:
@@ -72,9 +70,6 @@ func (g *Group) AwaitUser(dirs []string, language string, show func(address stri
 	text := reason.New("desktop/not-started", g.host.titleOf(dirs[0]))
 	if i := slices.IndexFunc(dirs, keys.WantsPassphrase); i >= 0 {
 		text = reason.New("desktop/needs-passphrase", g.host.titleOf(dirs[i]))
-	}
-	if i := slices.IndexFunc(dirs, func(dir string) bool { return g.workStops(dir) != nil }); i >= 0 {
-		text = g.workStops(dirs[i])
 	}
 	go g.notifyPatiently(ctx, notification(remind.Notice(language, text), ui))
 	for len(dirs) > 0 {

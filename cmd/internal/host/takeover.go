@@ -28,7 +28,7 @@ import (
 // No data folder is opened before the last step, so a failure leaves the older program working. [Group.ResumeRunning]
 // comes before the first, because a suspended program could not be asked or stopped.
 
-// Releases before 0.9 send neither of these headers.
+// The headers with which a node describes its process.
 const (
 	buildHeader = "Coop-Build"    // the release and the agent of a node's program, with a space between them
 	loginHeader = "Coop-At-Login" // "true" if a login entry started its process

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -53,17 +52,6 @@ func (n hostObserver) ReadOnly(why error) {
 func (n hostObserver) Failed(dir string, why error) {
 	n.t.Note("! Coop has stopped for %s", dir)
 	n.t.Warn(&n.t.Localize(why).Localized)
-}
-
-// WorkStops is printed only once for a folder, so no flag silences it.
-func (n hostObserver) WorkStops(notice error) {
-	said := &n.t.Localize(notice).Localized
-	if n.t.JSON {
-		_ = n.t.Encode(n.t.Err, map[string]*api.Localized{"notice": said}) // there is nowhere to report a failure
-		return
-	}
-	fmt.Fprintln(n.t.Err, n.t.ColourMark("! "+Line(said.Text)))
-	fmt.Fprintln(n.t.Err, "  "+Line(said.Hint))
 }
 
 // logger returns the node's log, which goes to standard error.

@@ -57,15 +57,10 @@ func browse(t *cli.Terminal, address string) {
 func runApp(t *cli.Terminal, ctx context.Context, f networkFlags) error {
 	g := newGroup(t, ctx, f)
 	defer g.Wait() // failures of other folders have been reported, and do not affect the exit status
-	if !t.IsDirNamed() {
-		g.ResumeRunning()
-	}
-	if goOn, err := confirmOldRules(t, g); !goOn {
-		return err
-	}
 	var stopped []string
 	inCharge := false
 	if !t.IsDirNamed() {
+		g.ResumeRunning()
 		stopped, inCharge = takeOver(t, g)
 	}
 	dir, err := initialDir(t)

@@ -11,7 +11,6 @@ import (
 	"coop/cmd/internal/host"
 	"coop/crdt/reason"
 	"coop/node/keys"
-	"coop/node/start"
 )
 
 // takeOver makes this program replace an older one, and returns the folders that it has stopped. A program from an
@@ -29,25 +28,6 @@ func takeOver(t *cli.Terminal, g *host.Group) (stopped []string, ok bool) {
 		return nil, false
 	}
 	return g.TakeOver(), true
-}
-
-// confirmOldRules reports whether the app may go on. It asks the user first if that would stop a co-op's work.
-func confirmOldRules(t *cli.Terminal, g *host.Group) (bool, error) {
-	dirs := t.Host().KnownDirs()
-	if t.IsDirNamed() {
-		dir, err := t.NamedDir()
-		dirs = []string{start.CurrentDir(dir)}
-		if err != nil || host.IsRunning(dirs[0]) { // its own process goes on serving it
-			return err == nil, err
-		}
-	}
-	return g.ConfirmOldRules(dirs, func(notices []error, address string) {
-		for _, notice := range notices {
-			t.Warn(&t.Localize(notice).Localized)
-		}
-		fmt.Fprintln(t.Err, t.Tr("Coop is running until you press Ctrl-C. Continue in your browser:"))
-		browse(t, address)
-	})
 }
 
 // loginEntry returns the login entry that started this process, if there is one. The process then also learns of the

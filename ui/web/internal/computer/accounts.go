@@ -75,10 +75,6 @@ type localAccount struct {
 
 // showAccounts lists the accounts on this computer. It is the only page of a server without a data folder.
 func showAccounts(_ *api.Presenter, r *kit.Request) (kit.Page, error) {
-	if q, ok := questionerOf(r); ok {
-		d := questionPage{Notices: localizeAll(r, q.Question())}
-		return kit.Page{Template: "older-rules", Title: "Before you use this version", Data: d}, nil
-	}
 	d := accountsPage{Inside: r.Backend != nil || r.Server.Beginner.Load() != nil}
 	if c, err := hostOf(r); err == nil {
 		d.CanOpen = true

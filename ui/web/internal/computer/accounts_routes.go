@@ -7,9 +7,7 @@ var accountSubject = kit.Subject{
 	Name:  "account",
 	Stage: kit.AnyStage,
 	Routes: []kit.Route{
-		{Path: "/homes", Show: showAccounts, Actions: kit.Actions{
-			"open": openHome, "upgrade": upgradeHome, "continue": confirmQuestion,
-		}},
+		{Path: "/homes", Show: showAccounts, Actions: kit.Actions{"open": openHome, "upgrade": upgradeHome}},
 		sampleRoute,
 	},
 	Tab:           kit.SettingsMenu,

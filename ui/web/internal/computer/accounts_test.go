@@ -12,7 +12,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"coop/crdt/reason"
 	"coop/internal/lab/nodetest"
 	"coop/internal/lab/tier"
 	"coop/ui/api"
@@ -143,14 +142,6 @@ func (*fakeTour) WasPlayed(context.Context) bool               { return false }
 func (s *fakeTour) IsOnline() bool                             { return s.online }
 func (s *fakeTour) SetOnline(_ context.Context, online bool)   { s.online = online }
 
-// askingComputer waits for the user's consent before work stops.
-type askingComputer struct{ webtest.Computer }
-
-func (*askingComputer) Question() []error {
-	return []error{reason.New("rules/work-stops", "Willow Street")}
-}
-func (*askingComputer) Confirm() {}
-
 // accountPages visits the pages for accounts, security and removal.
 func accountPages(t *testing.T, ctx context.Context) {
 	bo := webtest.OpenAsNewcomer(t)
@@ -158,10 +149,6 @@ func accountPages(t *testing.T, ctx context.Context) {
 	webtest.Run(t, ctx, webtest.Navigate(bo.BaseURL+bo.Server.Ticket()))
 	webtest.CheckPages(t, ctx, bo, map[string]string{"welcome-another": "/welcome", "homes": "/homes", "sample": "/sample",
 		"homes-refused": "/homes with do=open&home=/old"})
-	chi := webtest.OpenAsNewcomer(t)
-	chi.Server.On(&askingComputer{})
-	webtest.Run(t, ctx, webtest.Navigate(chi.BaseURL+chi.Server.Ticket()))
-	webtest.CheckPages(t, ctx, chi, map[string]string{"older-rules": "/homes", "older-rules-answered": "/homes with do=continue"})
 	alex := webtest.OpenAsMember(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	alex.Server.On(&fakeTour{user: alex})
 	webtest.Run(t, ctx, webtest.Navigate(alex.BaseURL+alex.Server.Ticket()))
