@@ -9,7 +9,7 @@ import (
 )
 
 // A Release orders the builds of Coop. It has the numbers of the release's name. A packaged build adds its patch level
-// and the time of its commit. Releases before 0.9 do not state theirs, and have the empty one.
+// and the time of its commit. A program that states none has the empty release.
 type Release []int
 
 // A program contains its release as text, between StampStart and StampEnd. Another program can therefore learn it

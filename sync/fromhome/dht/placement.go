@@ -14,7 +14,6 @@ const (
 
 // A placement holds the nodes of an item, in two groups that usually overlap. Liars can take over the nearest group,
 // but not the fitting one. Where few IDs fit, two clients may find different fitting nodes, but the same nearest ones.
-// Release 0.8 uses only those.
 type placement struct {
 	nearest, fitting []netip.AddrPort // nearest first
 	neighbours       []contact        // nodes that answered the lookup, whether or not they store items
