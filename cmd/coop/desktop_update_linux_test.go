@@ -58,7 +58,7 @@ func TestSecondDayOnADesktop(t *testing.T) {
 
 	pages := u.open(u.unpack("coop-old", old))
 	join := func(name string) {
-		pages.post("/join", url.Values{"code": {ana.mustRun(name, "invite")}, "as": {"Mia"}})
+		pages.post("/join", url.Values{"code": {ana.mustRun(name, "invite", "--guest")}, "as": {"Mia"}})
 		pages.waitForText("/wait", "Your balance")
 	}
 	join("Mill")

@@ -12,8 +12,8 @@ var version string
 // releaseName is the release that this source belongs to.
 const releaseName = product.Release
 
-// lastRelease is the commit of the latest release that this source includes, which is 0.9.
-const lastRelease = "f6dd37bf2"
+// lastRelease is the commit of the latest release that this source includes, which is 0.10.
+const lastRelease = "7b19d51ad"
 
 // resolveVersion returns the version that was linked in, or else the one that
 // the Go tool recorded, which is all that "go install" provides. A build without

@@ -2,4 +2,4 @@
 package product
 
 // Release is the release that this source belongs to. The changelog's first section has the same name.
-const Release = "0.10"
+const Release = "0.11"

@@ -1,65 +1,52 @@
 package compat
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// changes lists what the changelog takes from earlier releases. The tests allow no other difference.
+// changes lists what the changelog takes from the last release. The tests allow no other difference.
 var changes = struct {
-	// spellings has the present name of each former one that a recorded call uses.
-	spellings map[string]string
 	// flags are those that the last release's help shows.
 	flags []string
 	// codes are documented reason codes that are gone, and any that have another status.
 	codes []string
 	// routes are paths, or parameters as PATH?NAME.
 	routes []string
-	// fields are named as SCHEMA.FIELD, by the last release's OpenAPI reference.
-	fields []string
 	// otherFields are in no recorded answer, so a field of the same name must not be missing there. A schema's name
 	// alone stands for all of it.
 	otherFields []string
 	// optional are fields that an answer always had, and that a new kind of row lacks.
 	optional []string
 
+	answerChanges
+}{}
+
+// answerChanges are the differences that show in recorded calls and answers.
+type answerChanges struct {
+	// spellings has the present name of each former one that a recorded call uses.
+	spellings map[string]string
+	// fields are named as SCHEMA.FIELD, by the OpenAPI reference of the last release that had them.
+	fields []string
 	// newTasks are the kinds that a status has gained.
 	newTasks []string
 
-	// oldRules has what differs only while a co-op must upgrade.
-	oldRules oldRulesChanges
-
 	corrected []correction
 	reworded  []rewording
-}{
+}
+
+// changesIn010 lists how the answers in the fixtures of 0.2 to 0.9 differ from those of release 0.10.
+var changesIn010 = answerChanges{
 	spellings: map[string]string{"--preview": "--dry-run"},
-	flags:     []string{"help --all"},
-	codes:     []string{"node/other-version", "outside/rate-needs-rules"},
-	routes: []string{
-		"/v2/do/vote", "/v2/listings?newest", "/v2/listing-facets?newest", "/v2/read-bundle?keep_waiting",
-	},
 	fields: []string{
 		"Status.to_vote", "Status.to_confirm", "Status.to_admit", "Status.to_settle", "Status.restart",
 		"NetworkA.caution",
 	},
-	otherFields: []string{
-		"More.vote", "More.confirm", "More.admit", "More.settle", "ImportA.doubt", "WaitingChange.admission",
-		"MoveInQ.encoding", "wish.BatchFile.encoding", "wish.ProposeJournal.encoding", "wish.SendBill.encoding",
-		"wish.Vote",
-	},
-	optional: []string{"Job.client", "JobA.client", "Visit.client", "VisitA.client"},
 	newTasks: []string{
 		"departed-orders", "departure-undone", "end-access", "end-membership", "return-dues", "still-member",
 		"fill-role", "phrase-elsewhere", "two-endorsements", "answer-booking", "billed-job", "close-jobs",
-	},
-	oldRules: oldRulesChanges{
-		tasks: []string{
-			"agreement", "audit", "confirm-hours", "elect-board", "fill-basket", "final-balance", "limit",
-			"meeting-sign", "outcome", "renew-helper", "room-sign", "settle-order", "time-zone", "wages",
-		},
-		offers: []string{"actions", "checklist", "may_change", "may_correct", "may_enter"},
-		routes: []string{"/v2/private-register"},
 	},
 	corrected: []correction{
 		// The first period was closed early, and seven later payments are dated in it.
@@ -74,10 +61,34 @@ var changes = struct {
 	},
 }
 
-type oldRulesChanges struct {
+// oldRulesChanges has what differs only while a co-op must upgrade.
+var oldRulesChanges = struct {
 	tasks  []string // the kinds that a status leaves out, because they ask for new work
 	offers []string // the fields that say what one can do next
 	routes []string // those that had an empty answer, and now have that of the latest rules
+}{
+	tasks: []string{
+		"agreement", "audit", "confirm-hours", "elect-board", "fill-basket", "final-balance", "limit",
+		"meeting-sign", "outcome", "renew-helper", "room-sign", "settle-order", "time-zone", "wages",
+	},
+	offers: []string{"actions", "checklist", "may_change", "may_correct", "may_enter"},
+	routes: []string{"/v2/private-register"},
+}
+
+// allowedChanges returns the differences from the answers that a lab's release gave.
+func (l *lab) allowedChanges() answerChanges {
+	if !l.isBefore010 {
+		return changes.answerChanges
+	}
+	spellings := maps.Clone(changesIn010.spellings)
+	maps.Copy(spellings, changes.spellings)
+	return answerChanges{
+		spellings: spellings,
+		fields:    slices.Concat(changesIn010.fields, changes.fields),
+		newTasks:  slices.Concat(changesIn010.newTasks, changes.newTasks),
+		corrected: slices.Concat(changesIn010.corrected, changes.corrected),
+		reworded:  slices.Concat(changesIn010.reworded, changes.reworded),
+	}
 }
 
 // unreadableAck matches the wrong description that releases up to 0.9 gave of an acknowledgement.
@@ -94,15 +105,15 @@ type rewording struct {
 
 const correctedHome = "rules3/eva"
 
-// corrected returns a recorded answer with its corrections.
-func corrected(home, route, answer string) string {
+// correct returns a recorded answer with its corrections.
+func (a answerChanges) correct(home, route, answer string) string {
 	path, _, _ := strings.Cut(route, "?")
-	for _, c := range changes.corrected {
+	for _, c := range a.corrected {
 		if home == correctedHome && c.route == path {
 			answer = strings.Replace(answer, c.was, c.is, 1)
 		}
 	}
-	for _, r := range changes.reworded {
+	for _, r := range a.reworded {
 		if slices.Contains(r.homes, home) {
 			answer = strings.ReplaceAll(answer, r.was, r.is)
 		}
@@ -110,11 +121,11 @@ func corrected(home, route, answer string) string {
 	return answer
 }
 
-// respelled returns the arguments of a recorded call as they are spelled today.
-func respelled(args []string) []string {
+// respell returns the arguments of a recorded call as they are spelled today.
+func (a answerChanges) respell(args []string) []string {
 	args = slices.Clone(args)
 	for i, arg := range args {
-		if present, ok := changes.spellings[arg]; ok {
+		if present, ok := a.spellings[arg]; ok {
 			args[i] = present
 		}
 	}
@@ -122,8 +133,8 @@ func respelled(args []string) []string {
 }
 
 // isRemovedField reports whether the changelog removes a field of this name from some answer.
-func isRemovedField(name string) bool {
-	return slices.ContainsFunc(changes.fields, func(field string) bool { return strings.HasSuffix(field, "."+name) })
+func (a answerChanges) isRemovedField(name string) bool {
+	return slices.ContainsFunc(a.fields, func(field string) bool { return strings.HasSuffix(field, "."+name) })
 }
 
 // isRemovedFromReference reports whether the changelog removes what is at a path of the OpenAPI reference.

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -22,6 +23,9 @@ const (
 	// of its story.
 	indexFile = fixtureDir + "/pinned.txt"
 )
+
+// release010 is the commit of release 0.10.
+const release010 = "7b19d51ad"
 
 // A manifest holds a release's recorded answers and interfaces.
 type manifest struct {
@@ -123,7 +127,10 @@ func unpack(t *testing.T, fixture []byte, p program) *lab {
 
 // openFixture returns a lab with the current program and a copy of a release's fixture.
 func openFixture(t *testing.T, commit string) (*lab, manifest) {
-	return unpack(t, readFixture(t, commit), current), readManifest(t, commit)
+	l := unpack(t, readFixture(t, commit), current)
+	all := pinnedReleases(t)
+	l.isBefore010 = slices.Index(all, commit) < slices.Index(all, release010)
+	return l, readManifest(t, commit)
 }
 
 func readManifest(t testing.TB, commit string) (m manifest) {

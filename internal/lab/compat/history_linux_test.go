@@ -19,10 +19,13 @@ import (
 	"coop/internal/lab/target"
 )
 
+// earlierRules is a version of the rules that co-ops still work under.
+const earlierRules = 8
+
 var historyDir = flag.String("history", "", "keep the data folders of BenchmarkTargetHistory here, and use them again")
 
-// BenchmarkTargetHistory measures what members feel in a co-op that is five years old, under the rules of the
-// [baseline] and under the latest. It also compares this program with the baseline on the same records.
+// BenchmarkTargetHistory measures what members feel in a co-op that is five years old, under the latest rules and
+// under [earlierRules].
 func BenchmarkTargetHistory(b *testing.B) {
 	kept := cmp.Or(*historyDir, b.TempDir())
 	history := func(b *testing.B, rules int64) string {
@@ -32,14 +35,15 @@ func BenchmarkTargetHistory(b *testing.B) {
 		}
 		return source
 	}
-	b.Run("ratios", func(b *testing.B) {
-		source := history(b, baselineRules)
-		old := baselineProgram(b)
+	b.Run("export", func(b *testing.B) {
+		source := history(b, earlierRules)
 		for b.Loop() {
-			compareWithBaseline(b, source, old)
+			l := newLab(b, only(current))
+			l.copyHistory(source, "ana")
+			target.AtMost(b, l.exportMemory("ana")/1e6, "export-MB", 350)
 		}
 	})
-	for _, rules := range []int64{baselineRules, member.Rules} {
+	for _, rules := range []int64{earlierRules, member.Rules} {
 		b.Run(fmt.Sprint("rules-", rules), func(b *testing.B) {
 			source := history(b, rules)
 			for b.Loop() {
@@ -76,6 +80,15 @@ func (l *lab) applyingTime(home string) time.Duration {
 		times = append(times, l.measureStart(home).processor)
 	}
 	return slices.Min(times)
+}
+
+// exportMemory returns the highest peak of memory in five runs of "coop export all", in bytes.
+func (l *lab) exportMemory(home string) (peak float64) {
+	for range 5 {
+		peak = max(peak, l.measure(home, "export", "all", "all").resident)
+		check(l.t, os.RemoveAll(l.path("all")))
+	}
+	return peak
 }
 
 // homeTimes returns the median time for Home if nothing has changed, and after a payment.

@@ -195,7 +195,7 @@ func TestCommandFieldsRemain(t *testing.T) {
 	t.Parallel()
 	counts := countJSONTags(t, "../../..")
 	for name, n := range countJSONTags(t, releasedSource(t, lastRelease(t))) {
-		if counts[name] < n && !isRemovedField(name) {
+		if counts[name] < n && !changes.isRemovedField(name) {
 			t.Errorf("%d answers of commands had the field %q, and now %d do", n, name, counts[name])
 		}
 	}

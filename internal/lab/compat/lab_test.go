@@ -55,6 +55,8 @@ type lab struct {
 	rules    string        // of new co-ops, or "" for each program's latest
 	running  map[string]*exec.Cmd
 	oldRules map[string]bool // by data folder, whether its co-op had to upgrade when a test first asked
+
+	isBefore010 bool // whether it has the fixture of a release before 0.10
 }
 
 func newLab(t testing.TB, program func(home string) program) *lab {
@@ -76,7 +78,7 @@ func (l *lab) path(name string) string { return filepath.Join(l.dir, name) }
 
 func (l *lab) command(ctx context.Context, home string, args ...string) *exec.Cmd {
 	path := l.program(home)(l.t, l.lag)
-	c := exec.CommandContext(ctx, path, l.withUpgradeSteps(home, args)...)
+	c := exec.CommandContext(ctx, path, l.withRules(args)...)
 	c.Dir = l.dir
 	c.Env = []string{
 		"COOP_HOME=" + home, "HOME=" + l.path("user"), "XDG_RUNTIME_DIR=" + l.path("user"), "TZ=UTC", "LC_ALL=C",
@@ -85,49 +87,12 @@ func (l *lab) command(ctx context.Context, home string, args ...string) *exec.Cm
 	return c
 }
 
-// withUpgradeSteps returns arguments that mean to a data folder's program what args mean to the story.
-func (l *lab) withUpgradeSteps(home string, args []string) []string {
-	args = slices.Clone(args)
-	if i := slices.Index(args, "--guest"); i >= 0 && !l.knowsGuestFlag(home) {
-		args = slices.Delete(args, i, i+1)
+// withRules has a command that creates a co-op use the lab's rules.
+func (l *lab) withRules(args []string) []string {
+	if l.rules == "" || len(args) == 0 || args[0] != "create" {
+		return args
 	}
-	if *isFrozen && makesGuest(args) {
-		args = append(args, "--guest")
-	}
-	if *isFrozen && strings.HasPrefix(strings.Join(args, " "), "client offer ") {
-		args = []string{"client", "service", "add", "Cleaning", "--price", "20 euro", "--quiet"}
-	}
-	if exportsAuditFile(args) && l.knowsAllRecordsFlag(home) {
-		args = append(args, "--all-records")
-	}
-	if l.rules != "" && len(args) > 0 && args[0] == "create" {
-		args = append(args, "--rules", l.rules)
-	}
-	return args
-}
-
-// makesGuest reports whether a command of release 0.9 let someone in as a guest, which now needs --guest.
-func makesGuest(args []string) bool {
-	line := strings.Join(args, " ") + " "
-	invites := line == "invite " || strings.HasPrefix(line, "invite --")
-	return (invites || strings.HasPrefix(line, "member approve ")) && !slices.Contains(args, "--help")
-}
-
-// knowsGuestFlag reports whether a data folder's program needs --guest to make guests. Releases up to 0.9 always did.
-func (l *lab) knowsGuestFlag(home string) bool {
-	return strings.Contains(l.try(home, "invite", "--help").Stdout, "--guest")
-}
-
-// exportsAuditFile reports whether a command of release 0.9 wrote an audit file that now needs --all-records.
-func exportsAuditFile(args []string) bool {
-	if len(args) < 4 || args[0] != "export" {
-		return false
-	}
-	return args[1] == "decision" || args[1] == "record" || slices.Contains(args, "--evidence")
-}
-
-func (l *lab) knowsAllRecordsFlag(home string) bool {
-	return strings.Contains(l.try(home, "export", "decision", "--help").Stdout, "--all-records")
+	return append(slices.Clip(args), "--rules", l.rules)
 }
 
 // A call is one run of the program, and its result.
@@ -162,13 +127,10 @@ func (l *lab) do(home string, args ...string) string {
 	if c.Status != 0 {
 		l.t.Fatalf("%s: exit status %d\n%s", c, c.Status, c.Stderr)
 	}
-	if *isFrozen && strings.HasPrefix(strings.Join(args, " "), "bundle read ") {
-		l.closeOverdue(home)
-	}
 	return strings.TrimSpace(c.Stdout)
 }
 
-// closeOverdue has a sole teller close the votes whose time is over. Up to release 0.9, reading a sync file did that.
+// closeOverdue has a sole teller close the votes whose time is over.
 func (l *lab) closeOverdue(home string) {
 	for id := range strings.FieldsSeq(l.try(home, "proposal", "list", "--quiet").Stdout) {
 		l.try(home, "proposal", "close", id) // refused for all others

@@ -66,7 +66,7 @@ func wantsJSON(c call) bool { return slices.Contains(c.Args, "--json") }
 // repeatCall runs a recorded command, and compares the results.
 func (l *lab) repeatCall(was call) {
 	l.t.Helper()
-	is := l.try(was.Home, respelled(was.Args)...)
+	is := l.try(was.Home, l.allowedChanges().respell(was.Args)...)
 	isOld := l.hadOldRules(was.Home)
 	var differences []string
 	switch {
@@ -75,7 +75,7 @@ func (l *lab) repeatCall(was call) {
 		l.t.Errorf("%s: exit status was %d and is now %d\n%s", was, was.Status, is.Status, is.Stderr)
 	case was.Args[0] == "vote": // signs a new record, with a new id, every time
 	case wantsJSON(was) && was.Status != 0:
-		differences = l.lostFromAnswer(was.Stderr, withoutNotice(is.Stderr), isOld)
+		differences = l.lostFromAnswer(was.Stderr, is.Stderr, isOld)
 	case wantsJSON(was):
 		differences = l.lostFromAnswer(was.Stdout, is.Stdout, isOld)
 	default:
@@ -94,37 +94,32 @@ func (l *lab) hadOldRules(home string) bool {
 	return l.oldRules[home]
 }
 
-// withoutNotice removes from a JSON error the notice that a co-op on rules 1 to 6 gets once.
-func withoutNotice(stderr string) string {
-	if first, rest, _ := strings.Cut(stderr, "\n"); lookup(first, "notice.code") == "rules/work-stops" {
-		return rest
-	}
-	return stderr
-}
-
 // lostFromAnswer compares a recorded JSON answer with the present one. isOld says that the co-op must upgrade.
 func (l *lab) lostFromAnswer(was, is string, isOld bool) []string {
-	was = unreadableAck.ReplaceAllString(was, `"code":"record/ack"`)
+	if l.isBefore010 {
+		was = unreadableAck.ReplaceAllString(was, `"code":"record/ack"`)
+	}
+	allowed := l.allowedChanges()
 	before, now := decodeAll(l.t, was), decodeAll(l.t, is)
 	if len(before) == 1 && len(now) == 1 {
-		alignTasks(before[0], now[0], isOld)
+		allowed.alignTasks(before[0], now[0], isOld)
 	}
 	return lost("", before, now, func(f field) bool {
-		isOffer := isOld && slices.Contains(changes.oldRules.offers, f.name)
-		return isOffer || mayDiffer(f) || (f.isGone && isRemovedField(f.name))
+		isOffer := isOld && slices.Contains(oldRulesChanges.offers, f.name)
+		return isOffer || mayDiffer(f) || (f.isGone && allowed.isRemovedField(f.name))
 	})
 }
 
 // alignTasks removes from two statuses the task to upgrade, which depends on the program's latest rules, and new kinds.
 // Of a co-op that must upgrade, it also removes the tasks that ask for new work.
-func alignTasks(was, is any, isOld bool) {
+func (a answerChanges) alignTasks(was, is any, isOld bool) {
 	for _, answer := range []any{was, is} {
 		status, _ := answer.(map[string]any)
 		if tasks, ok := status["tasks"].([]any); ok && status["standing"] != nil {
 			status["tasks"] = slices.DeleteFunc(tasks, func(task any) bool {
 				kind := task.(map[string]any)["kind"].(string)
-				return kind == "upgrade" || slices.Contains(changes.newTasks, kind) ||
-					(isOld && slices.Contains(changes.oldRules.tasks, kind))
+				return kind == "upgrade" || slices.Contains(a.newTasks, kind) ||
+					(isOld && slices.Contains(oldRulesChanges.tasks, kind))
 			})
 		}
 	}

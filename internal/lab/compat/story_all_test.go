@@ -22,6 +22,7 @@ var chapters = []chapter{
 	{"network", "network/", []string{"valley", "ring"}, tellNetwork},
 	{"tax", "tax/", []string{"eva"}, tellTaxReturns},
 	{"budgets", "budgets/", []string{"eva"}, tellBudgets},
+	{"standing", "standing/", []string{"eva"}, tellStanding},
 }
 
 // A story is a chapter that is being played.
@@ -55,15 +56,12 @@ func (s *story) ask(home string, commands ...string) {
 }
 
 // restartLater starts stopped nodes with a clock that is slow by lag. The first is the sole teller, who would wait a
-// week for absent voters unless she closes the votes herself or, up to release 0.9, reads a sync file.
+// week for absent voters unless she closes the votes herself.
 func (s *story) restartLater(lag days, homes ...string) {
 	s.lag = lag.duration()
 	for _, home := range homes {
 		s.up(home)
 		s.do(home, "clock", "ok")
 	}
-	file := s.t.TempDir() + "/votes"
-	s.do(homes[1], "bundle", "write", file)
-	s.do(homes[0], "bundle", "read", file)
 	s.closeOverdue(homes[0])
 }

@@ -6,9 +6,6 @@ func tellBudgets(s *story) {
 	budget := s.field("id", "eva", "proposal", "open", "--title", "Fridge", "--effect", "budget:anyone,400 euro,Fridge")
 	s.do("eva", "vote", budget, "yes")
 	s.do("eva", "invoice", "add", "Meier", "300", "--new", "--description", "Fridge")
-	if s.rules == "8" { // the last version in which a purchase has no budget
-		return
-	}
 	cable := s.field("id", "eva", "invoice", "add", "Meier", "20", "--budget", "Fridge")
 	s.do("eva", "ledger", "assign", cable, "none")
 	if left := s.field("budgets.0.left", "eva", "ledger"); left != "100.00" {

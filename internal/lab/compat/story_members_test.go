@@ -271,9 +271,9 @@ func (s *willow) replaceTellers() {
 // file has a listing that no other computer has seen.
 func (s *willow) exportFiles() {
 	s.downAll()
-	s.do("ana", "export", "decision", s.proposals[1], "files/decision")
+	s.do("ana", "export", "decision", s.proposals[1], "files/decision", "--all-records")
 	s.do("ana", "export", "ledger", "files/ledger")
-	s.do("ana", "export", "record", s.payments[0], "files/record")
+	s.do("ana", "export", "record", s.payments[0], "files/record", "--all-records")
 	s.do("ana", "export", "listings", "files/listings.csv")
 	s.do("ana", "export", "photo", s.photo, "files/photo.jpg")
 	s.do("ana", "export", "all", "files/all")

@@ -28,7 +28,7 @@ func (s *pair) found() {
 	s.eva("vote", s.eva("member", "propose", "Max"), "yes")
 	s.max("profile", "edit", "--skills", "Bike repair", "--contact", "Flat 3")
 	roles := s.decide("Roles", "office:Max,auditor", "office:Max,treasurer")
-	s.export("export decision " + roles + " @decision.audit")
+	s.export("export decision " + roles + " --all-records @decision.audit")
 	s.show("agreement show", "profile list")
 }
 

@@ -16,13 +16,11 @@ func tellTaxReturns(s *story) {
 	if total != "-8.00" {
 		s.t.Errorf("the second return is for %s", total)
 	}
-	if s.rules != "8" { // the last version without these records
-		eva("tax", "exempt", "dues")
-		eva("tax", "export", "files/quarter.xlsx", "--from", "2025-07-01", "--until", "2025-09-30")
-		exported := s.field("exported.total", "eva", "tax", "report", "--from", "2025-07-01", "--until", "2025-09-30")
-		if exported != "0.00" {
-			s.t.Errorf("the export is recorded with %q", exported)
-		}
+	eva("tax", "exempt", "dues")
+	eva("tax", "export", "files/quarter.xlsx", "--from", "2025-07-01", "--until", "2025-09-30")
+	exported := s.field("exported.total", "eva", "tax", "report", "--from", "2025-07-01", "--until", "2025-09-30")
+	if exported != "0.00" {
+		s.t.Errorf("the export is recorded with %q", exported)
 	}
 	s.ask("eva", "status --full", "tax report --from 2025-01-01 --until 2025-03-31")
 }

@@ -68,7 +68,7 @@ func (s *pair) weighLate(week string) {
 func (s *pair) rename() {
 	renaming := s.decide("A new name", "name:Elm & Föhre")
 	s.want("Elm & Föhre", "coop.name", "max", "status")
-	s.export("export decision " + renaming + " @name.audit")
+	s.export("export decision " + renaming + " --all-records @name.audit")
 }
 
 // recordDepartures records that Lind, who has no device, has resigned, that Tom has died, and that Zoe has resigned
@@ -152,10 +152,6 @@ func (s *pair) billClient() {
 
 // bookJob takes an order for a service, and invoices it at a new price. Its day is long past, so its notes are erased.
 func (s *pair) bookJob() {
-	if s.rules == "8" { // the last version in which the co-op's offers are listings
-		s.eva("client", "offer", s.eva("listing", "add", "--offer", "--title", "Cleaning"))
-		return
-	}
 	s.eva("client", "service", "add", "Cleaning", "--price", "24 euro", "--per", "hour")
 	job := s.eva("client", "job", "book", "Cleaning", "--from", "2026-03-03 09:00", "--name", "Nora", "--who", "Max")
 	s.eva("client", "job", "price", job, "--quantity", "2")

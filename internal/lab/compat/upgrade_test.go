@@ -16,7 +16,6 @@ const workingRules = 7
 const (
 	release07 = "1453f42"
 	release08 = "97b918f"
-	release09 = "f6dd37bf2"
 )
 
 // mustUpgrade reports whether the co-op of a data folder has rules before [workingRules].
@@ -45,11 +44,27 @@ func resumeWillow(l *lab) *willow {
 func (l *lab) wantPaymentRefused(home string) {
 	l.t.Helper()
 	c := l.try(home, "pay", "treasury", "1", "--json")
-	failure := withoutNotice(c.Stderr)
+	failure := c.Stderr
 	if c.Status != 5 || lookup(failure, "error.code") != "rules/upgrade-first" ||
 		!strings.Contains(lookup(failure, "error.text"), "upgrade") ||
 		!strings.Contains(lookup(failure, "error.hint"), "--effect "+upgradeEffect) {
 		l.t.Errorf("%s: exit status %d\n%s", c, c.Status, c.Stderr)
+	}
+}
+
+// wantToldWhatStops checks that the status and the pages of a running node say that new work waits for the upgrade.
+func (l *lab) wantToldWhatStops(home string) {
+	l.t.Helper()
+	const task = "must upgrade its rules before it can take on new work"
+	status := l.do(home, "status", "--json")
+	if !strings.Contains(status, `"kind":"upgrade"`) || !strings.Contains(status, task) {
+		l.t.Errorf("no task asks for the upgrade: %s", status)
+	}
+	browser, origin := l.browser(home)
+	for path, want := range map[string]string{"/": task, "/money": "New payments, orders and other work must wait"} {
+		if _, page := l.get(browser, origin+path); !strings.Contains(page, want) {
+			l.t.Errorf("the page %s does not say %q", path, want)
+		}
 	}
 }
 
@@ -88,9 +103,7 @@ func TestStoredCoopsWorkAfterUpgrade(t *testing.T) {
 		s := resumeWillow(l)
 		if s.mustUpgrade("bo") {
 			s.wantPaymentRefused("bo")
-			if status := s.do("bo", "status", "--json"); !strings.Contains(status, `"kind":"upgrade"`) {
-				t.Errorf("no task asks for the upgrade: %s", status)
-			}
+			s.wantToldWhatStops("bo")
 			s.vote(s.proposeUpgrade("bo"), "yes", "passed")
 			s.want(strconv.Itoa(member.Rules), "rules", "cleo", "status")
 		}
@@ -119,20 +132,16 @@ func TestCoopWithAbsenteesUpgrades(t *testing.T) {
 	s.want("31.76", "balances.0.balance", "eva", "ledger", "show", "Max")
 }
 
-// TestRelease09GoesOnAfterFailedUpgrade has members reject the upgrade from rules 6, and return to the older program.
-func TestRelease09GoesOnAfterFailedUpgrade(t *testing.T) {
+// TestFailedUpgradeCanBeProposedAgain has members reject the upgrade from rules 6, and adopt it in a second vote.
+func TestFailedUpgradeCanBeProposedAgain(t *testing.T) {
 	tier.Long(t)
 	t.Parallel()
 	l, _ := openFixture(t, release07)
 	s := resumeWillow(l)
 	s.vote(s.proposeUpgrade("ana"), "no", "rejected")
 	s.wantPaymentRefused("bo")
-	s.downAll()
+	s.wantToldWhatStops("bo")
 
-	s.program = only(released(t, release09))
-	for _, home := range []string{"ana", "bo", "cleo", "dee3"} {
-		s.up(home)
-	}
-	s.want("6", "rules", "bo", "status")
+	s.vote(s.proposeUpgrade("ana"), "yes", "passed")
 	s.payCleo()
 }

@@ -56,16 +56,20 @@ func TestRoutesAnswerTheSame(t *testing.T) {
 				if route == "/v2/opening" { // refused once the fixture is so old that the node doubts its clock
 					continue
 				}
-				is := l.query(client, strings.Replace(route, "/meeting-evidence?", "/meeting-evidence?all_records=true&", 1))
+				is := l.query(client, l.presentRoute(route))
 				lackedFeature := lookup(was.Body, "error.code") == "rules/upgrade-needed" ||
-					slices.Contains(changes.oldRules.routes, route)
+					slices.Contains(oldRulesChanges.routes, route)
 				switch {
 				case isOld && lackedFeature && is.Status < http.StatusInternalServerError:
 					// It answers as it does after the upgrade.
 				case is.Status != was.Status:
 					t.Errorf("%s: %s answered %d and now answers %d", home, route, was.Status, is.Status)
 				case !slices.Contains(liveRoutes, route):
-					want := corrected(home, route, withGuard(was.Body, is.Body))
+					want := was.Body
+					if l.isBefore010 {
+						want = withGuard(want, is.Body)
+					}
+					want = l.allowedChanges().correct(home, route, want)
 					for _, change := range l.lostFromAnswer(want, is.Body, isOld) {
 						t.Errorf("%s: %s: %s", home, route, change)
 					}
@@ -74,6 +78,14 @@ func TestRoutesAnswerTheSame(t *testing.T) {
 			l.down(home)
 		}
 	})
+}
+
+// presentRoute returns the route that now gives the answer to a recorded one.
+func (l *lab) presentRoute(route string) string {
+	if l.isBefore010 {
+		return strings.Replace(route, "/meeting-evidence?", "/meeting-evidence?all_records=true&", 1)
+	}
+	return route
 }
 
 // withGuard brings a recorded answer up to date with the guard that audit files have gained since release 0.3. Such a

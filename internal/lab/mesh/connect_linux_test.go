@@ -356,7 +356,7 @@ type mixedPair struct {
 func (p mixedPair) introduce(anaIP string) {
 	anaProgram, boProgram := p.ana.program, p.bo.program
 	p.ana.program, p.bo.program = p.older, p.older
-	foundWith([]string{"invite", "--quiet"}, p.ana, p.bo) // release 0.9 has no flag for guests
+	found(p.ana, p.bo)
 	p.ana.program, p.bo.program = anaProgram, boProgram
 	p.meet(anaIP)
 }

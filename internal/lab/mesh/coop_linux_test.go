@@ -122,16 +122,12 @@ func (d drive) visit(route ...*computer) {
 
 // found creates a co-op without a network. Everyone is a member, and the founder is the only teller.
 func found(founder *computer, others ...*computer) drive {
-	return foundWith([]string{"invite", "--guest", "--quiet"}, founder, others...)
-}
-
-// foundWith is like found with another command for inviting a guest.
-func foundWith(invite []string, founder *computer, others ...*computer) drive {
 	d := drive(founder.t.TempDir())
 	founder.do("create", "--name", "Ridge and Valley", "--as", founder.name, "--unit", "euro")
 	admit := []string{"member", "propose", "--quiet"}
 	for _, c := range others {
-		_, _ = c.try("join", founder.do(invite...), "--as", c.name, "--wait", "0s") // not approved yet
+		code := founder.do("invite", "--guest", "--quiet")
+		_, _ = c.try("join", code, "--as", c.name, "--wait", "0s") // not approved yet
 		d.visit(c)
 		admit = append(admit, c.name)
 	}

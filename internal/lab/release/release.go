@@ -15,11 +15,8 @@ import (
 	"github.com/gofrs/flock"
 )
 
-// Flags make the Go tool fast on a release's source. Without the tag, 0.9 takes a quarter of an hour to compile.
-// Leaving Coop's own packages unoptimized halves the remaining time.
-var Flags = append(slices.Clip(optimizedFlags), "-gcflags=coop/...=-N -l -dwarf=false")
-
-var optimizedFlags = []string{"-buildvcs=false", "-tags=lean"}
+// Flags make the Go tool fast on a release's source. Leaving Coop's own packages unoptimized halves the time.
+var Flags = []string{"-buildvcs=false", "-gcflags=coop/...=-N -l -dwarf=false"}
 
 // ErrNoHistory means that the source tree is not a full git clone, so earlier
 // releases are unavailable.
@@ -44,7 +41,7 @@ func Last() (string, error) {
 }
 
 // LastRules is the newest version of the rules that the [Last] release knows. It cannot join a co-op on later ones.
-const LastRules = 8
+const LastRules = 9
 
 // LastProgram returns the [Program] of the [Last] release.
 func LastProgram() (string, error) {
@@ -94,19 +91,14 @@ func DownloadLast() error {
 // Program returns the path of the coop program of a commit. It builds the
 // program on first use and keeps it in bin/releases.
 func Program(commit string) (string, error) {
-	return build(commit, "coop-"+commit, Flags, noEdit)
-}
-
-// OptimizedProgram is like [Program], but compiles as for the working tree, so that their speeds can be compared.
-func OptimizedProgram(commit string) (string, error) {
-	return build(commit, "coop-"+commit+"-optimized", optimizedFlags, noEdit)
+	return build(commit, "coop-"+commit, noEdit)
 }
 
 func noEdit(string) error { return nil }
 
 // SlowProgram is like [Program], but the program has a [SlowClock].
 func SlowProgram(commit string) (string, error) {
-	return build(commit, "coop-"+commit+"-slow", Flags, func(dir string) error {
+	return build(commit, "coop-"+commit+"-slow", func(dir string) error {
 		dir = filepath.Join(dir, "cmd", "coop")
 		return SlowClock(dir, dir)
 	})
@@ -138,7 +130,7 @@ func SlowClock(from, to string) error {
 }
 
 // build compiles a commit's source, after edit has changed it, into bin/releases/name.
-func build(commit, name string, flags []string, edit func(dir string) error) (string, error) {
+func build(commit, name string, edit func(dir string) error) (string, error) {
 	root, err := Root()
 	if err != nil {
 		return "", err
@@ -178,7 +170,7 @@ func build(commit, name string, flags []string, edit func(dir string) error) (st
 	}
 	partial := program + ".partial" // an interrupted build must not leave a program
 	args := []string{"-ldflags=-s -w -X main.version=" + commit, "-o", partial, "./cmd/coop"}
-	if _, err := run(dir, "go", slices.Concat([]string{"build"}, flags, args)...); err != nil {
+	if _, err := run(dir, "go", slices.Concat([]string{"build"}, Flags, args)...); err != nil {
 		return "", err
 	}
 	return program, os.Rename(partial, program)

@@ -15,6 +15,7 @@ func tellWork(base *story) {
 	s.sellBread()
 	s.planJobs()
 	s.billClient()
+	s.bookJob()
 	s.payWages()
 	s.writePrivately()
 	s.rename()
@@ -67,7 +68,7 @@ func (s *pair) weighLate(week string) {
 func (s *pair) rename() {
 	renaming := s.decide("A new name", "name:Elm & Föhre")
 	s.want("Elm & Föhre", "coop.name", "max", "status")
-	s.export("export decision " + renaming + " @name.audit")
+	s.export("export decision " + renaming + " --all-records @name.audit")
 }
 
 // recordDepartures records that Lind, who has no device, has resigned, that Tom has died, and that Zoe has resigned
@@ -134,7 +135,6 @@ func (s *pair) planJobs() {
 	s.eva("client", "visit", "edit", job, "2026-03-09", "--from", "2026-03-10")
 	s.max("client", "visit", "decline", job, "2026-03-09")
 	s.eva("client", "job", "end", job, "2026-03-31")
-	s.eva("client", "offer", s.eva("listing", "add", "--offer", "--title", "Cleaning"))
 	s.show("client list", "client week 2026-03-09", "hours month 2026-03")
 }
 
@@ -148,6 +148,16 @@ func (s *pair) billClient() {
 	id := s.eva("billing", "issue", "Library", "--through", "2026-02", "--line", "Delivery=4")
 	s.eva("billing", "credit", id, "5")
 	s.show("billing show L-1", "billing show L-2")
+}
+
+// bookJob takes an order for a service, and invoices it at a new price. Its day is long past, so its notes are erased.
+func (s *pair) bookJob() {
+	s.eva("client", "service", "add", "Cleaning", "--price", "24 euro", "--per", "hour")
+	job := s.eva("client", "job", "book", "Cleaning", "--from", "2026-03-03 09:00", "--name", "Nora", "--who", "Max")
+	s.eva("client", "job", "price", job, "--quantity", "2")
+	s.max("client", "visit", "done", job)
+	s.eva("billing", "confirm-jobs")
+	s.show("client service list", "client day 2026-03-03", "billing show L-3")
 }
 
 // payWages decides a rate of pay, and books this month's pay list.

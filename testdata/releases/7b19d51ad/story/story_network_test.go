@@ -13,7 +13,7 @@ func (s *story) payOtherGroup() {
 	s.do("ring", "create", "--name", "Ring", "--as", "Valley", "--template", "network")
 	s.do("valley", "create", "--name", "Valley", "--as", "Eva")
 	s.up("ring")
-	s.join("abacus", s.field("code", "ring", "invite"), "Abacus")
+	s.join("abacus", s.field("code", "ring", "invite", "--guest"), "Abacus")
 	s.down("ring", "abacus")
 	code := s.field("code", "ring", "network", "show")
 	s.do("valley", "vote", s.field("id", "valley", "network", "propose", code, "--max", "20", "--delegate", "Eva"),
@@ -37,7 +37,7 @@ func (s *story) payOtherGroup() {
 func (s *story) payDelegate() {
 	address := s.field("address", "valley", "network", "show")
 	s.up("valley")
-	s.join("max", s.field("code", "valley", "invite"), "Max")
+	s.join("max", s.field("code", "valley", "invite", "--guest"), "Max")
 	s.do("valley", "vote", s.field("id", "valley", "member", "propose", "Max"), "yes")
 	s.settle()
 	s.down("valley", "max")

@@ -111,7 +111,7 @@ func (s *pair) disputeLink() {
 	s.approve(lind)
 	s.act("ida", []string{"vote", lind, "yes"})
 	s.act("jon", []string{"vote", lind, "yes"})
-	s.join("lind", s.eva("invite"), "Lind L", "--device", "laptop")
+	s.join("lind", s.eva("invite", "--guest"), "Lind L", "--device", "laptop")
 	s.eva("member", "link", "Lind", "Lind L")
 	s.down("lind")
 	s.max("member", "link", "Lind", "Lind L")

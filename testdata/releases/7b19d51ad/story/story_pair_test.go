@@ -28,13 +28,13 @@ func (s *pair) found() {
 	s.eva("vote", s.eva("member", "propose", "Max"), "yes")
 	s.max("profile", "edit", "--skills", "Bike repair", "--contact", "Flat 3")
 	roles := s.decide("Roles", "office:Max,auditor", "office:Max,treasurer")
-	s.export("export decision " + roles + " @decision.audit")
+	s.export("export decision " + roles + " --all-records @decision.audit")
 	s.show("agreement show", "profile list")
 }
 
 // welcome has a newcomer join and accept the agreement.
 func (s *pair) welcome(home, name string) {
-	s.join(home, s.eva("invite"), name, "--device", "laptop")
+	s.join(home, s.eva("invite", "--guest"), name, "--device", "laptop")
 	s.act(home, []string{"agreement", "accept", s.agreement})
 }
 

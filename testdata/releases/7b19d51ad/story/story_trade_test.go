@@ -28,8 +28,8 @@ func tellTrade(base *story) {
 	s.resume(0, func() bool { return s.firstOfEachKind("eva")["member/restore"] != "" })
 
 	s.save("files/words", s.do("eva", "words", "show"))
-	s.export("export decision "+poll+" @poll.audit", "export ballots "+poll+" @poll.blt", "export all @all",
-		"export listings @listings.csv", "export ical @calendar.ics", "export journal @books.journal",
+	s.export("export decision "+poll+" --all-records @poll.audit", "export ballots "+poll+" @poll.blt",
+		"export all @all", "export listings @listings.csv", "export ical @calendar.ics", "export journal @books.journal",
 		"export valueflows @flows.json", "backup create @backup", "bundle write @sync")
 	s.show("tally @poll.blt --method schulze --seed "+strings.Repeat("5a", 32), "verify @all/evidence",
 		"backup verify @backup --words @words", "member register", "member leavers", "member show Tom",
@@ -72,7 +72,7 @@ func (s *pair) deal() {
 	s.show("deal list", "deal reviews", "deal show "+sold, "deal show "+disputed, "deal show "+loan,
 		"listing stock "+bread,
 		"deal calendar --month 2100-03", "listing matches", "listing searches")
-	s.export("export record " + sold + " @record.audit")
+	s.export("export record " + sold + " --all-records @record.audit")
 }
 
 // openWithDeadlines leaves an order and a tied poll that close about a week from now.
@@ -168,7 +168,7 @@ func (s *pair) meet() {
 	roof := s.decide("Repair the roof", "task:Max,Get three quotes")
 	s.max("outcome", "report", roof, "--progress", "40")
 	s.show("meeting show "+held, "meeting list", "outcome list", "outcome show "+roof)
-	s.export("export minutes " + held + " @minutes.md --evidence @minutes.audit")
+	s.export("export minutes " + held + " @minutes.md --all-records --evidence @minutes.audit")
 }
 
 func (s *pair) bank() {

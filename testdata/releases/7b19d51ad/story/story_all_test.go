@@ -21,6 +21,8 @@ var chapters = []chapter{
 	{"work", "work/", []string{"eva"}, tellWork},
 	{"network", "network/", []string{"valley", "ring"}, tellNetwork},
 	{"tax", "tax/", []string{"eva"}, tellTaxReturns},
+	{"budgets", "budgets/", []string{"eva"}, tellBudgets},
+	{"standing", "standing/", []string{"eva"}, tellStanding},
 }
 
 // A story is a chapter that is being played.
@@ -54,14 +56,12 @@ func (s *story) ask(home string, commands ...string) {
 }
 
 // restartLater starts stopped nodes with a clock that is slow by lag. The first is the sole teller, who would wait a
-// week for absent voters unless she reads a sync file.
+// week for absent voters unless she closes the votes herself.
 func (s *story) restartLater(lag days, homes ...string) {
 	s.lag = lag.duration()
 	for _, home := range homes {
 		s.up(home)
 		s.do(home, "clock", "ok")
 	}
-	file := s.t.TempDir() + "/votes"
-	s.do(homes[1], "bundle", "write", file)
-	s.do(homes[0], "bundle", "read", file)
+	s.closeOverdue(homes[0])
 }

@@ -36,7 +36,7 @@ func (s *willow) askToJoin(home, code, name string) {
 
 func (s *willow) invite(home string, flags ...string) string {
 	s.t.Helper()
-	code := s.do(home, append([]string{"invite", "--quiet"}, flags...)...)
+	code := s.do(home, append([]string{"invite", "--guest", "--quiet"}, flags...)...)
 	s.settle()
 	return code
 }
@@ -198,7 +198,7 @@ func (s *willow) comeAndGo() {
 		s.await(home+" sees Eli's request", func() bool {
 			return s.field("newcomers.0.id", home, "member", "waiting") != ""
 		})
-		s.do(home, "member", "approve", "Eli", "--yes")
+		s.do(home, "member", "approve", "--guest", "Eli", "--yes")
 	}
 	s.settle()
 	s.down("eli")
@@ -230,12 +230,12 @@ func (s *willow) changeKeys() {
 
 	// Dee has lost her keys, and the members approve new ones.
 	s.askToJoin("dee2", s.do("ana", "member", "recover", "Dee", "--quiet"), "Dee")
-	card := ""
+	request := ""
 	s.await("Ana sees Dee's request", func() bool {
-		card = s.field("newcomers.0.id", "ana", "member", "waiting")
-		return card != ""
+		request = s.field("newcomers.0.id", "ana", "member", "waiting")
+		return request != ""
 	})
-	recovery := s.propose("ana", "New keys for Dee", "recover:Dee,"+card)
+	recovery := s.propose("ana", "New keys for Dee", "recover:Dee,"+request)
 	s.down("dee2")
 	s.vote(recovery, "yes", "passed")
 	s.up("dee2")
@@ -271,9 +271,9 @@ func (s *willow) replaceTellers() {
 // file has a listing that no other computer has seen.
 func (s *willow) exportFiles() {
 	s.downAll()
-	s.do("ana", "export", "decision", s.proposals[1], "files/decision")
+	s.do("ana", "export", "decision", s.proposals[1], "files/decision", "--all-records")
 	s.do("ana", "export", "ledger", "files/ledger")
-	s.do("ana", "export", "record", s.payments[0], "files/record")
+	s.do("ana", "export", "record", s.payments[0], "files/record", "--all-records")
 	s.do("ana", "export", "listings", "files/listings.csv")
 	s.do("ana", "export", "photo", s.photo, "files/photo.jpg")
 	s.do("ana", "export", "all", "files/all")
