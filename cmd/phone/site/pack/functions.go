@@ -9,16 +9,26 @@ import (
 // A functionTable holds the Go runtime's function metadata, for stack traces and garbage collection. Its layout
 // is that of pcHeader and _func in package runtime. The zero value is a table that was not found, and has no functions.
 type functionTable struct {
-	memory []byte
-	count  int
-	names  int // the address of the functions' names
-	list   int // the address of the list that gives each function's number and the offset of its description
+	memory   []byte
+	count    int
+	names    int // the address of the functions' names
+	namesEnd int // the address after the last name
+	tables   int // the address of the tables that give a value for each program counter
+	list     int // the address of the list that gives each function's number and the offset of its description
 }
 
 const tableMagic = "\xf1\xff\xff\xff\x00\x00\x01\x08"
 
 // Offsets in the table's header.
-const namesOffset, listOffset = 32, 64
+const (
+	namesOffset  = 32
+	unitsOffset  = 40 // the compilation units follow the names
+	tablesOffset = 56
+	listOffset   = 64
+)
+
+// unsafePointsKind is the runtime's PCDATA_UnsafePoint, a position in a function's list of tables.
+const unsafePointsKind = 0
 
 // Offsets in a function's description, which ends in two lists of further offsets.
 const (
@@ -38,7 +48,10 @@ func findFunctionTable(m *module) functionTable {
 		return functionTable{}
 	}
 	t := functionTable{memory: m.memory, count: len(m.functions)}
-	t.names, t.list = header+t.at(header+namesOffset), header+t.at(header+listOffset)
+	t.names = header + t.at(header+namesOffset)
+	t.namesEnd = header + t.at(header+unitsOffset)
+	t.tables = header + t.at(header+tablesOffset)
+	t.list = header + t.at(header+listOffset)
 	return t
 }
 

@@ -24,11 +24,17 @@ type module struct {
 	functions [][]byte // the bodies in the code section
 	tail      []byte   // the later sections, except for the data
 	memory    []byte
+	segments  []segment // the parts of the data section
 }
 
-// parseModule splits a copy of wasm.
+// A segment is data that the module puts at an address in memory.
+type segment struct {
+	address int
+	data    []byte
+}
+
+// parseModule splits wasm. All but the memory of the result refers to it.
 func parseModule(wasm []byte) (*module, error) {
-	wasm = bytes.Clone(wasm)
 	m, r := &module{}, &reader{rest: wasm}
 	for r.expect(moduleMagic); r.more(); {
 		start := r.rest
@@ -78,6 +84,7 @@ func (m *module) applyData(r *reader) {
 		}
 		m.memory = append(m.memory, make([]byte, max(0, address+len(data)-len(m.memory)))...)
 		copy(m.memory[address:], data)
+		m.segments = append(m.segments, segment{address, data})
 	}
 }
 

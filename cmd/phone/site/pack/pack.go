@@ -7,6 +7,7 @@
 package pack
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"fmt"
 )
@@ -34,12 +35,16 @@ type Program struct {
 
 // New packs the output of the Go linker.
 func New(wasm []byte) (*Program, error) {
-	m, err := parseModule(wasm)
+	m, err := parseModule(bytes.Clone(wasm))
 	if err != nil {
 		return nil, err
 	}
 	table := findFunctionTable(m)
 	patched := table.shrinkIndex(m)
+	if patched { // so the table has the expected layout
+		table.trimNames()
+		table.dropUnsafePoints()
+	}
 	for i, body := range m.functions {
 		m.functions[i] = simplify(body)
 	}

@@ -140,3 +140,56 @@ func FuzzPack(f *testing.F) {
 		}
 	})
 }
+
+func TestClearDataSpansSegments(t *testing.T) {
+	// The memory is "ab", two zeros, "c", and then "dd" elsewhere.
+	program := func(data string) []byte {
+		return append(moduleWith(function("01")), section(dataSection, fromHex(data))...)
+	}
+	wasm := program("03 0041100b 026162 0041140b 0163 0041200b 026464")
+	if err := ClearData(wasm, [][]byte{[]byte("b\x00\x00c"), []byte("d"), []byte("absent"), nil}); err != nil {
+		t.Fatal(err)
+	}
+	if want := program("03 0041100b 026100 0041140b 0100 0041200b 026464"); !bytes.Equal(wasm, want) {
+		t.Errorf("got  % x\nwant % x", wasm, want)
+	}
+}
+
+func TestTrimNamesRemovesOnlyTypeArguments(t *testing.T) {
+	for name, want := range map[string]string{
+		"main.main":                            "main.main",
+		"slices.Sort[go.shape.[]int,int]":      "slices.Sort[]",
+		"table.(*typed[go.shape.int]).Get":     "table.(*typed[]).Get",
+		"api.Route[go.shape.int].Whole[int].1": "api.Route[go.shape.int].Whole[int].1",
+		"unbalanced[[int]":                     "unbalanced[[int]",
+	} {
+		table := functionTable{memory: []byte(name + "\x00next\x00"), namesEnd: len(name) + 6}
+		table.trimNames()
+		padded := want + strings.Repeat("\x00", len(name)-len(want))
+		if got := string(table.memory); got != padded+"\x00next\x00" {
+			t.Errorf("%s became %q, want %s", name, got, want)
+		}
+	}
+}
+
+func TestDropUnsafePointsKeepsSharedTables(t *testing.T) {
+	const first, second, tables = 100, 200, 300 // the addresses of two descriptions, and of their tables
+	const own, shared = 1, 7                    // the offsets of two tables
+	table := functionTable{memory: make([]byte, 400), count: 2, tables: tables}
+	copy(table.memory[tables:], fromHex("00 00 8001 0401 00 0205 00"))
+	table.memory[4] = first
+	table.memory[12] = second
+	table.memory[first+tablesField] = 1
+	table.memory[first+listsField] = own
+	table.memory[second+tablesField] = 1
+	table.memory[second+listsField] = shared
+	table.memory[first+lineField] = shared
+
+	table.dropUnsafePoints()
+	if got, want := table.memory[tables:][:10], fromHex("00 00 0000 0000 00 0205 00"); !bytes.Equal(got, want) {
+		t.Errorf("the tables are % x, want % x", got, want)
+	}
+	if table.at(first+listsField) != 0 || table.at(second+listsField) != 0 {
+		t.Error("a function still refers to its unsafe points")
+	}
+}
