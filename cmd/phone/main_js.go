@@ -3,14 +3,12 @@ package main
 import (
 	"log/slog"
 	"os"
-	"runtime/debug"
 	"syscall/js"
 	"time"
 	_ "time/tzdata"
 
 	"coop/node/store/kvfs"
 	"coop/ui/api"
-	"coop/ui/words"
 )
 
 // version is set by the linker.
@@ -20,7 +18,7 @@ var version = "unknown"
 var shell = js.Global().Get("shell")
 
 func main() {
-	startCollector()
+	paceCollector()
 	useLocalZone()
 	kvfs.BeforeErasing = deleteLastHome
 	if err := kvfs.Mount(); err != nil {
@@ -38,16 +36,6 @@ func main() {
 		}),
 	})
 	select {}
-}
-
-// gcPercent keeps the heap from running far ahead of its contents, because WebAssembly never gives memory back.
-const gcPercent = 50
-
-// startCollector turns on the garbage collector, which node-worker.js has turned off. Nearly all that packages and
-// translations allocate at the start stays in use, so collecting before now would only take time.
-func startCollector() {
-	words.Languages()
-	debug.SetGCPercent(gcPercent)
 }
 
 // deleteLastHome returns once the copy of the last Home page is gone. It must not be called from a [js.Func].
