@@ -26,16 +26,17 @@ export const findProgram = async () => (await fetch('/coop.pack')).json()
  * @param {WebAssembly.Imports} imports
  */
 export async function loadProgram({cacheName, modulePath, memory: pieces}, imports) {
-  // Chromium reuses compiled code only if the response comes straight from fetch.
-  const {instance} = await WebAssembly.instantiateStreaming(fetch(modulePath), imports)
+  const [{instance}, responses] = await Promise.all([
+    // Chromium reuses compiled code only if the response comes straight from fetch.
+    WebAssembly.instantiateStreaming(fetch(modulePath), imports),
+    caches.open(cacheName).then(cache => Promise.all(pieces.map(({key}) => cache.match(key)))),
+  ])
   const memory = new Uint8Array(/** @type {WebAssembly.Memory} */ (instance.exports.mem).buffer)
-  const cache = await caches.open(cacheName)
-  const responses = await Promise.all(pieces.map(({key}) => cache.match(key)))
-  for (const [i, response] of responses.entries()) {
+  await Promise.all(responses.map(async (response, i) => {
     if (!response) throw new Error('a piece of the program is missing')
     const content = await response.arrayBuffer()
     memory.set(new Uint8Array(content), pieces[i].address)
     content.transfer?.(0) // frees it without waiting for the garbage collector
-  }
+  }))
   return instance
 }
