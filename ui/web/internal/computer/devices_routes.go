@@ -3,6 +3,7 @@ package computer
 import (
 	"coop/node/service/computer"
 	"coop/node/view"
+	"coop/ui/api/allapi"
 	"coop/ui/internal/help"
 	"coop/ui/web/internal/kit"
 	"coop/ui/web/internal/people"
@@ -36,7 +37,8 @@ var deviceSubject = kit.Subject{
 			},
 			computer.TaskPhoneLimit: {
 				Heading: f.Say("Phones"), Action: f.Say("Read more in Help"),
-				Path: kit.FixedPath(help.Embedded().Address("members/phone.md#very-large-co-ops")),
+				// Reading the guides would delay the first page, so that waits until the task is shown.
+				Path: func(allapi.Task) string { return help.Embedded().Address("members/phone.md#very-large-co-ops") },
 			},
 			computer.TaskUpdate: {
 				Heading: f.Say("Update Coop"), Action: f.Say("How to update"),
