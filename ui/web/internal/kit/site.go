@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"text/template/parse"
 
 	"coop/crdt/rules/menu"
 	"coop/ui/api"
@@ -15,11 +16,15 @@ import (
 type Area struct {
 	Subjects []Subject
 	// Templates holds a file pages/NAME.html for each page, and in pages/partials the templates that several use.
+	// Each of those starts a line with its define action.
 	Templates fs.FS
 	// Funcs returns the functions that it adds to templates. It may be nil.
 	Funcs func(Translator) template.FuncMap
 	// Uses lists the areas whose partials and functions its templates may call, besides those of the kit.
 	Uses []*Area
+
+	indexed  sync.Once                     // fills partials
+	partials map[string]func() *parse.Tree // by name, a function that parses the partial once
 }
 
 // Site is the pages of all areas. It is safe for concurrent use.

@@ -1,7 +1,6 @@
 package kit
 
 import (
-	"cmp"
 	"embed"
 	"html/template"
 	"io/fs"
@@ -19,29 +18,19 @@ var layout = &Area{Templates: pages, Funcs: Translator.funcs}
 // templateSet holds the templates of one language. Parsing all pages would delay the first response, so each is parsed
 // on first use.
 type templateSet struct {
-	partials sync.Map // by area, a function that parses its partials once
-	pages    sync.Map // by file name, a function that parses the page once
+	pages sync.Map // by file name, a function that parses the page once
 }
 
 // Template returns the parsed templates of a page, including the partials that it uses.
 func (s *Site) Template(v Translator, file string) *template.Template {
 	stored, _ := s.templates.LoadOrStore(v.Language, &templateSet{})
-	set := stored.(*templateSet)
-	return parseOnce(&set.pages, file, func() *template.Template {
+	once, _ := stored.(*templateSet).pages.LoadOrStore(file, sync.OnceValue(func() *template.Template {
 		name := "pages/" + file + ".html"
 		owner := s.ownerOf(name)
-		var partials []*template.Template
-		for _, a := range owner.scope() {
-			partials = append(partials, parseOnce(&set.partials, a, func() *template.Template { return a.Partials(v) }))
-		}
 		page := owner.parse(v, name)
-		addPartials(page, partials)
+		owner.addPartials(page)
 		return page
-	})
-}
-
-func parseOnce(cache *sync.Map, key any, parse func() *template.Template) *template.Template {
-	once, _ := cache.LoadOrStore(key, sync.OnceValue(parse))
+	}))
 	return once.(func() *template.Template)()
 }
 
@@ -58,11 +47,12 @@ func (s *Site) ownerOf(name string) *Area {
 // scope returns the areas whose partials and functions a's templates can call.
 func (a *Area) scope() []*Area { return append([]*Area{a, layout}, a.Uses...) }
 
-// Partials parses the area's partials.
-func (a *Area) Partials(v Translator) *template.Template { return a.parse(v, "pages/partials/*.html") }
+const partialFiles = "pages/partials/*.html"
 
-// parse parses the files that match pattern. It strips their indentation, which would otherwise be sent
-// with every page. Line breaks stay, so that errors name the right line.
+// Partials parses all partials of the area. Unlike [Site.Template], it panics if one calls an unknown function.
+func (a *Area) Partials(v Translator) *template.Template { return a.parse(v, partialFiles) }
+
+// parse parses the files that match pattern.
 func (a *Area) parse(v Translator, pattern string) *template.Template {
 	t := template.New("")
 	for _, used := range a.scope() {
@@ -73,18 +63,69 @@ func (a *Area) parse(v Translator, pattern string) *template.Template {
 	names, _ := fs.Glob(a.Templates, pattern)
 	for _, name := range names {
 		source, _ := fs.ReadFile(a.Templates, name) // embedded, so reading cannot fail
-		var stripped strings.Builder
-		for line := range strings.Lines(string(source)) {
-			stripped.WriteString(strings.TrimLeft(line, " \t"))
-		}
-		template.Must(t.New(name).Parse(stripped.String()))
+		template.Must(t.New(name).Parse(stripIndentation(string(source))))
 	}
 	return t
 }
 
+// stripIndentation removes white space that would otherwise be sent with every page. Line breaks stay, so that errors
+// name the right line.
+func stripIndentation(source string) string {
+	var stripped strings.Builder
+	for line := range strings.Lines(source) {
+		stripped.WriteString(strings.TrimLeft(line, " \t"))
+	}
+	return stripped.String()
+}
+
+// definitionStart begins each partial, at the start of a line. Its name follows.
+const definitionStart = "\n{{define \""
+
+// indexPartials finds the area's partials without parsing them. Home can call those of all areas, and needs few.
+func (a *Area) indexPartials() {
+	a.partials = map[string]func() *parse.Tree{}
+	files, _ := fs.Glob(a.Templates, partialFiles)
+	for _, file := range files {
+		source, _ := fs.ReadFile(a.Templates, file) // embedded, so reading cannot fail
+		parts := strings.Split("\n"+string(source), definitionStart)
+		line := 0
+		for i, part := range parts[1:] {
+			line += strings.Count(parts[i], "\n") + 1
+			name, _, _ := strings.Cut(part, `"`)
+			firstLine := line
+			a.partials[name] = sync.OnceValue(func() *parse.Tree {
+				// The empty lines make errors name the right line.
+				return parsePartial(file, name, strings.Repeat("\n", firstLine-1)+definitionStart[1:]+part)
+			})
+		}
+	}
+}
+
+// parsePartial parses the definition of a partial. It leaves functions to the page, so all languages share the result.
+func parsePartial(file, name, source string) *parse.Tree {
+	parser := parse.New(file)
+	parser.Mode = parse.SkipFuncCheck
+	trees := map[string]*parse.Tree{}
+	if _, err := parser.Parse(stripIndentation(source), "", "", trees); err != nil {
+		panic(err) // the files are embedded
+	}
+	return trees[name]
+}
+
+// findPartial returns a partial that a's templates can call, or nil. The caller must not modify it.
+func (a *Area) findPartial(name string) *parse.Tree {
+	for _, used := range a.scope() {
+		used.indexed.Do(used.indexPartials)
+		if tree, ok := used.partials[name]; ok {
+			return tree()
+		}
+	}
+	return nil
+}
+
 // addPartials gives a page copies of the partials that it can reach and does not define itself. It needs copies
 // because escaping modifies them, and copying all would take a megabyte for each page.
-func addPartials(page *template.Template, partials []*template.Template) {
+func (a *Area) addPartials(page *template.Template) {
 	todo := []string{"page"}
 	for _, own := range page.Templates() {
 		todo = append(todo, own.Name())
@@ -96,13 +137,11 @@ func addPartials(page *template.Template, partials []*template.Template) {
 			continue
 		}
 		seen[name] = true
-		var fallback *template.Template
-		for _, set := range partials {
-			fallback = cmp.Or(fallback, set.Lookup(name))
-		}
 		t := page.Lookup(name)
-		if fallback != nil && (t == nil || parse.IsEmptyTree(t.Tree.Root)) { // an empty definition replaces nothing
-			t = template.Must(page.AddParseTree(name, fallback.Tree.Copy()))
+		if t == nil || parse.IsEmptyTree(t.Tree.Root) { // an empty definition replaces nothing
+			if partial := a.findPartial(name); partial != nil {
+				t = template.Must(page.AddParseTree(name, partial.Copy()))
+			}
 		}
 		if t != nil { // otherwise executing the page reports the name
 			todo = appendCalled(todo, t.Tree.Root)
