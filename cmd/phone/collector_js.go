@@ -28,6 +28,6 @@ func paceCollector() {
 	live := max(int(sample[0].Value.Uint64()), assumedLiveBytes)
 	debug.SetGCPercent(max(minGCPercent, 100*(minHeapGoal-live)/live))
 
-	// The object has a pointer so that it is allocated by itself. Nothing refers to it, so the next collection frees it.
+	// The object has a pointer, so it is allocated by itself. Nothing refers to it, and the next collection frees it.
 	runtime.AddCleanup(new(*int), func(struct{}) { paceCollector() }, struct{}{})
 }
