@@ -27,8 +27,11 @@ const (
 	listOffset   = 64
 )
 
-// unsafePointsKind is the runtime's PCDATA_UnsafePoint, a position in a function's list of tables.
-const unsafePointsKind = 0
+const (
+	unsafePointsKind = 0         // the runtime's PCDATA_UnsafePoint, a position in a function's list of tables
+	argumentsKind    = 5         // its FUNCDATA_ArgInfo, a position in the list of data
+	noData           = 1<<32 - 1 // in the list of data, stands for none
+)
 
 // Offsets in a function's description, which ends in two lists of further offsets.
 const (
@@ -64,6 +67,9 @@ func (t functionTable) at(address int) int {
 }
 
 func (t functionTable) description(function int) int { return t.list + t.at(t.list+8*function+4) }
+
+// dataCount returns the length of a description's second list.
+func (t functionTable) dataCount(description int) int { return t.at(description+flagsField) >> 24 }
 
 // find returns the index of the function with a name, or -1.
 func (t functionTable) find(name string) int {
@@ -115,7 +121,6 @@ func (t functionTable) shrinkIndex(m *module) bool {
 const (
 	numberSeries = iota
 	offsetSeries
-	lineSeries
 	tableSeries
 	dataSeries                               // followed by one series for each further kind of data
 	seriesCount = dataSeries + dataKinds - 1 // the first two kinds share one
@@ -127,12 +132,12 @@ type word struct{ address, series int }
 
 // series returns the table's words that belong to a series, by ascending address.
 func (t functionTable) series() []word {
-	const none, maxTables = 1<<32 - 1, 16
+	const maxTables = 16
 	var list, descriptions []word
 	var highest [seriesCount]int
 	// Functions share equal tables. Only the first reference to each continues the series.
 	addIfNew := func(address, series int) {
-		if value := t.at(address); value > highest[series] && value != none {
+		if value := t.at(address); value > highest[series] && value != noData {
 			highest[series] = value
 			descriptions = append(descriptions, word{address, series})
 		}
@@ -144,12 +149,11 @@ func (t functionTable) series() []word {
 		for _, field := range []int{stackField, fileField, lineField} {
 			addIfNew(d+field, tableSeries)
 		}
-		descriptions = append(descriptions, word{d + firstLineField, lineSeries})
 		tables := min(t.at(d+tablesField), maxTables)
 		for j := range tables {
 			addIfNew(d+listsField+4*j, tableSeries)
 		}
-		for j := range min(t.at(d+flagsField)>>24, dataKinds) {
+		for j := range min(t.dataCount(d), dataKinds) {
 			addIfNew(d+listsField+4*(tables+j), dataSeries+max(j-1, 0))
 		}
 	}

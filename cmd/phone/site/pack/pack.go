@@ -43,6 +43,7 @@ func New(wasm []byte) (*Program, error) {
 	patched := table.shrinkIndex(m)
 	if patched { // so the table has the expected layout
 		table.trimNames()
+		table.trimDescriptions()
 		table.dropUnsafePoints()
 	}
 	for i, body := range m.functions {

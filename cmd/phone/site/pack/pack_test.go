@@ -193,3 +193,22 @@ func TestDropUnsafePointsKeepsSharedTables(t *testing.T) {
 		t.Error("a function still refers to its unsafe points")
 	}
 }
+
+func TestTrimDescriptionsChangesNothingElse(t *testing.T) {
+	const description, tables = 8, 2
+	for _, dataCount := range []byte{argumentsKind, argumentsKind + 1} {
+		table := functionTable{memory: bytes.Repeat([]byte{1}, 100), count: 1}
+		binary.LittleEndian.PutUint32(table.memory[4:], description)
+		binary.LittleEndian.PutUint32(table.memory[description+tablesField:], tables)
+		table.memory[description+flagsField+3] = dataCount
+		want := bytes.Clone(table.memory)
+		clear(want[description+firstLineField:][:4])
+		if dataCount > argumentsKind {
+			copy(want[description+listsField+4*(tables+argumentsKind):], "\xff\xff\xff\xff")
+		}
+		table.trimDescriptions()
+		if !bytes.Equal(table.memory, want) {
+			t.Errorf("with %d kinds of data:\ngot  % x\nwant % x", dataCount, table.memory, want)
+		}
+	}
+}

@@ -59,6 +59,19 @@ func findTypeArguments(name []byte) (start, end int, found bool) {
 	return start, end, depth == 0
 }
 
+// trimDescriptions removes each function's first line, which only profiles read, and the layout of its arguments. A
+// stack trace keeps its functions, files and lines, and no longer shows the arguments as machine words.
+func (t functionTable) trimDescriptions() {
+	for i := range t.count {
+		d := t.description(i)
+		clear(t.memory[d+firstLineField:][:4])
+		if t.dataCount(d) > argumentsKind {
+			data := d + listsField + 4*t.at(d+tablesField)
+			binary.LittleEndian.PutUint32(t.memory[data+4*argumentsKind:], noData)
+		}
+	}
+}
+
 // dropUnsafePoints removes the tables that say where a signal must not preempt a function. WebAssembly has no signals,
 // so the runtime never reads them.
 func (t functionTable) dropUnsafePoints() {

@@ -17,7 +17,7 @@ const tokens = {
   slot: 0xe8, // an offset in the frame; there is one token for each of slotForms
   word: 0xec, // 32 bits of data; there is one token for each series
 }
-const seriesCount = 9, streamCount = 4 + seriesCount
+const seriesCount = 8, streamCount = 4 + seriesCount
 
 const slotForms = [
   {before: '\x20\x01\x41', signed: true, after: '\x6a'},
