@@ -4,7 +4,7 @@
 
 # What users feel in a co-op of the usual size, and the comparison with Syncthing. FOLDER:NAME stands for the
 # benchmark BenchmarkTargetNAME in that folder.
-FELT = ./ui/web:Reads/-usual ./cmd/coop:Reads/-usual ./internal/lab/compat:History ./cmd/internal/host:SampleOpens \
+FELT = ./ui/web:Reads/-usual ./cmd/coop:Reads/-usual ./internal/lab/compat:History/rules-9 ./cmd/internal/host:SampleOpens \
 	./cmd/internal/delegate:Arrival ./ui/web:Keystroke ./internal/lab/compat:LiveWriting ./cmd/phone:PhoneStart \
 	./ui/web/internal/orders:CatalogueImport ./internal/lab/mesh:ConnectAndPay
 

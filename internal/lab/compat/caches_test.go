@@ -21,6 +21,7 @@ import (
 // it must then have the same digest and write the same bytes as after a replay. It must keep those of the last release.
 func TestKeptCachesEqualReplay(t *testing.T) {
 	tier.Long(t)
+	tier.Versions(t)
 	forEachFixture(t, func(t *testing.T, l *lab, _ manifest) {
 		commit := path.Base(t.Name())
 		homes := l.homesWithCaches()

@@ -167,11 +167,15 @@ func forEachFixture(t *testing.T, test func(*testing.T, *lab, manifest)) {
 }
 
 // forEachRecording is like [forEachFixture], but sets the program's clock to the time when the release was pinned.
-// Answers such as this year's accounts depend on it.
-func forEachRecording(t *testing.T, test func(*testing.T, *lab, manifest)) {
+// Answers such as this year's accounts depend on it. Each release but the last gets the mark older, which the test
+// must name itself, because the Makefile finds marks only there.
+func forEachRecording(t *testing.T, older func(testing.TB), test func(*testing.T, *lab, manifest)) {
 	t.Parallel()
 	for _, commit := range pinnedReleases(t) {
 		t.Run(commit, func(t *testing.T) {
+			if commit != lastRelease(t) {
+				older(t)
+			}
 			t.Parallel()
 			l, m := openFixture(t, commit)
 			l.lag = time.Since(pinnedAt(t, commit))

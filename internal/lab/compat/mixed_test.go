@@ -35,6 +35,7 @@ func newMixedLab(t *testing.T, release program, programs func(home string) progr
 // half. Each program thus writes the records for the other to apply. A story compares state digests after every step.
 func TestLastReleaseSharesCoops(t *testing.T) {
 	tier.Long(t)
+	tier.Versions(t)
 	t.Parallel()
 	last := released(t, lastRelease(t))
 	for _, c := range chapters {
@@ -65,6 +66,7 @@ func (l *lab) compareTables(home string, release program) {
 // TestEachProgramReadsTheOthersFiles exchanges an audit file, a sync file and a backup with the last release.
 func TestEachProgramReadsTheOthersFiles(t *testing.T) {
 	tier.Long(t)
+	tier.Versions(t)
 	t.Parallel()
 	last := released(t, lastRelease(t))
 	for name, programs := range map[string]func(string) program{

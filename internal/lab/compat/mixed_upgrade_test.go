@@ -13,6 +13,7 @@ import (
 // with him, and then adopts the latest rules. Bo and a guest keep their access.
 func TestCoopAdoptsNewRulesBesideLastRelease(t *testing.T) {
 	tier.Long(t)
+	tier.Versions(t)
 	t.Parallel()
 	last := released(t, lastRelease(t))
 	l := newLab(t, only(last))

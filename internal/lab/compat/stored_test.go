@@ -14,7 +14,7 @@ import (
 // TestAnswersRemain asks every recorded question again.
 func TestAnswersRemain(t *testing.T) {
 	tier.Long(t)
-	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
+	forEachRecording(t, tier.Repetition, func(t *testing.T, l *lab, m manifest) {
 		for _, was := range m.Calls {
 			l.repeatCall(was)
 		}
@@ -25,7 +25,7 @@ func TestAnswersRemain(t *testing.T) {
 // signed records. A cache would hide a change in how they are read.
 func TestAnswersRemainWithoutCaches(t *testing.T) {
 	tier.Long(t)
-	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
+	forEachRecording(t, tier.Repetition, func(t *testing.T, l *lab, m manifest) {
 		check(t, os.RemoveAll(l.path("ana/store/cache")))
 		for _, was := range m.Calls {
 			if was.Home == "ana" && wantsJSON(was) {
@@ -39,20 +39,27 @@ func TestAnswersRemainWithoutCaches(t *testing.T) {
 // its signed records. Both must reach the state digest that the fixture's own release had.
 func TestReplayReachesRecordedDigest(t *testing.T) {
 	tier.Long(t)
+	t.Parallel()
+	t.Run("current", func(t *testing.T) { replayFixtures(t, current) })
+	t.Run("last-release", func(t *testing.T) {
+		tier.Versions(t)
+		replayFixtures(t, released(t, lastRelease(t)))
+	})
+}
+
+func replayFixtures(t *testing.T, p program) {
 	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+		l.program = only(p)
 		replayed := 0
 		for _, was := range m.Calls {
 			if !slices.Equal(was.Args, []string{"status", "--full", "--json"}) {
 				continue
 			}
-			for _, p := range []program{released(t, lastRelease(t)), current} {
-				l.program = only(p)
-				check(t, os.RemoveAll(l.path(was.Home+"/store/cache")))
-				got, want := l.field("full.digest", was.Home, "status", "--full"), lookup(was.Stdout, "full.digest")
-				replayed++
-				if got != want || want == "" {
-					t.Errorf("%s replays %s to the digest %q, want %q", p(t, 0), was.Home, got, want)
-				}
+			check(t, os.RemoveAll(l.path(was.Home+"/store/cache")))
+			got, want := l.field("full.digest", was.Home, "status", "--full"), lookup(was.Stdout, "full.digest")
+			replayed++
+			if got != want || want == "" {
+				t.Errorf("%s replays to the digest %q, want %q", was.Home, got, want)
 			}
 		}
 		if replayed == 0 {

@@ -20,7 +20,7 @@ import (
 // TestPagesOpen follows the links from Home in each co-op of each fixture.
 func TestPagesOpen(t *testing.T) {
 	tier.Long(t)
-	forEachRecording(t, func(t *testing.T, l *lab, _ manifest) {
+	forEachRecording(t, tier.Repetition, func(t *testing.T, l *lab, _ manifest) {
 		for _, home := range l.oneHomeOfEachCoop() {
 			l.start(home)
 			statuses := crawl(l, home)
@@ -48,7 +48,7 @@ var liveRoutes = []string{
 
 func TestRoutesAnswerTheSame(t *testing.T) {
 	tier.Long(t)
-	forEachRecording(t, func(t *testing.T, l *lab, m manifest) {
+	forEachRecording(t, tier.Repetition, func(t *testing.T, l *lab, m manifest) {
 		for home, v := range m.Visits {
 			l.start(home)
 			client, isOld := l.apiClient(home), l.mustUpgrade(home)
