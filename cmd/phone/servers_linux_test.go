@@ -134,7 +134,6 @@ type shop struct {
 type quietObserver struct{}
 
 func (quietObserver) Replaying(int, int)   {}
-func (quietObserver) WorkStops(error)      {}
 func (quietObserver) ReadOnly(error)       {}
 func (quietObserver) Failed(string, error) {}
 
