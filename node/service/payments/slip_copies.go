@@ -2,6 +2,7 @@ package payments
 
 import (
 	"cmp"
+	"iter"
 	"math"
 	"slices"
 	"time"
@@ -30,9 +31,8 @@ func SlipCopies(v *view.View) [][]slipCopy {
 	l, h := v.State.Ledger, v.Coop.History()
 	return view.Derive(v, "slip copies", l.Payments.Identity(), func() (groups [][]slipCopy) {
 		alike := map[ledger.DatedBody][]int{}
-		for p := range view.FirstOf(l.Latest(math.MaxUint64), maxApartPayments) {
-			ref, signed := h.Find(p.ID)
-			if !signed || (!p.Asked && p.Request != (record.ID{})) {
+		for ref, p := range latestSigned(l, h) {
+			if !p.Asked && p.Request != (record.ID{}) {
 				continue
 			}
 			c := slipCopy{p, ref, l.StatedDay(p)}
@@ -53,4 +53,25 @@ func SlipCopies(v *view.View) [][]slipCopy {
 		}
 		return slices.DeleteFunc(groups, func(g []slipCopy) bool { return len(g) < 2 })
 	})
+}
+
+// latestSigned yields those of the latest maxApartPayments payments that have a record of their own, the latest first.
+// It does not decode the others, such as the charges of orders, which are most of a food co-op's ledger.
+func latestSigned(l *ledger.State, h *history.History) iter.Seq2[history.Ref, ledger.Payment] {
+	return func(yield func(history.Ref, ledger.Payment) bool) {
+		seen := 0
+		for _, id := range l.Numbers.Down(math.MaxUint64) {
+			seen++
+			if seen > maxApartPayments {
+				return
+			}
+			ref, signed := h.Find(id)
+			if !signed {
+				continue
+			}
+			if p, _ := l.Payments.Get(id); !yield(ref, p) {
+				return
+			}
+		}
+	}
 }
