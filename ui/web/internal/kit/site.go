@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"text/template/parse"
 
 	"coop/crdt/rules/menu"
 	"coop/ui/api"
@@ -22,9 +21,6 @@ type Area struct {
 	Funcs func(Translator) template.FuncMap
 	// Uses lists the areas whose partials and functions its templates may call, besides those of the kit.
 	Uses []*Area
-
-	indexed  sync.Once                     // fills partials
-	partials map[string]func() *parse.Tree // by name, a function that parses the partial once
 }
 
 // Site is the pages of all areas. It is safe for concurrent use.

@@ -81,9 +81,15 @@ func stripIndentation(source string) string {
 // definitionStart begins each partial, at the start of a line. Its name follows.
 const definitionStart = "\n{{define \""
 
+// A partialIndex has, by name, a function that parses a partial once.
+type partialIndex map[string]func() *parse.Tree
+
+// partialIndexes has, by area, a function that calls [Area.indexPartials] once.
+var partialIndexes sync.Map
+
 // indexPartials finds the area's partials without parsing them. Home can call those of all areas, and needs few.
-func (a *Area) indexPartials() {
-	a.partials = map[string]func() *parse.Tree{}
+func (a *Area) indexPartials() partialIndex {
+	index := partialIndex{}
 	files, _ := fs.Glob(a.Templates, partialFiles)
 	for _, file := range files {
 		source, _ := fs.ReadFile(a.Templates, file) // embedded, so reading cannot fail
@@ -93,12 +99,13 @@ func (a *Area) indexPartials() {
 			line += strings.Count(parts[i], "\n") + 1
 			name, _, _ := strings.Cut(part, `"`)
 			firstLine := line
-			a.partials[name] = sync.OnceValue(func() *parse.Tree {
+			index[name] = sync.OnceValue(func() *parse.Tree {
 				// The empty lines make errors name the right line.
 				return parsePartial(file, name, strings.Repeat("\n", firstLine-1)+definitionStart[1:]+part)
 			})
 		}
 	}
+	return index
 }
 
 // parsePartial parses the definition of a partial. It leaves functions to the page, so all languages share the result.
@@ -115,8 +122,9 @@ func parsePartial(file, name, source string) *parse.Tree {
 // findPartial returns a partial that a's templates can call, or nil. The caller must not modify it.
 func (a *Area) findPartial(name string) *parse.Tree {
 	for _, used := range a.scope() {
-		used.indexed.Do(used.indexPartials)
-		if tree, ok := used.partials[name]; ok {
+		once, _ := partialIndexes.LoadOrStore(used, sync.OnceValue(used.indexPartials))
+		index := once.(func() partialIndex)()
+		if tree, ok := index[name]; ok {
 			return tree()
 		}
 	}
