@@ -84,6 +84,7 @@ func TestShortcutsWorkOutsideTextFields(t *testing.T) {
 		return chromedp.WaitReady(`//meta[@name="path"][@content="` + path + `"]`)
 	}
 	webtest.Run(t, ctx, webtest.Navigate(ana.BaseURL+ana.Server.Ticket()), at("/"), chromedp.KeyEvent("g"), chromedp.KeyEvent("o"), at("/offers"),
+		webtest.AwaitLoaded(), // the script of the shortcuts runs after the page is parsed
 		chromedp.KeyEvent("j"), chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("#text")),
 		chromedp.SendKeys(chromedp.CSS("#text"), "go?/n"), chromedp.WaitVisible(`//h1[contains(., "Bread")]`))
 	typed, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.querySelector('#text').value`))
