@@ -9,6 +9,10 @@ import { WebSocketClientAdapter } from "@automerge/automerge-repo-network-websoc
 // Under Node, the adapter throws if a connection breaks at certain moments. It reconnects all the same.
 process.on("uncaughtException", error => console.error(error.message))
 
+// The library logs with console.log, which would put its lines among the results.
+const reply = console.log
+console.log = console.error
+
 const repo = new Repo()
 let adapter
 const change = async (url, edit) => (await repo.find(url)).change(edit)
@@ -105,9 +109,9 @@ const actions = {
 for await (const line of createInterface({ input: process.stdin })) {
   const [name, ...args] = JSON.parse(line)
   try {
-    console.log(JSON.stringify({ result: await actions[name](...args) }))
+    reply(JSON.stringify({ result: await actions[name](...args) }))
   } catch (error) {
-    console.log(JSON.stringify({ error: error.stack }))
+    reply(JSON.stringify({ error: error.stack }))
   }
 }
 process.exit()
