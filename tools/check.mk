@@ -44,7 +44,7 @@ foreground:
 # "lint" and "assets" install packages into one folder, so they must not run at once.
 background:
 	$(if $(filter phone stories,$(RUN)),nice -n 19 $(STEP) $(MAKE) phone EXACT=false)
-	nice -n 19 $(MAKE) lint BROWSER_TOO=$(filter phone,$(RUN))
+	nice -n 19 $(MAKE) lint BROWSER_TOO=$(filter stories,$(RUN))
 	$(STEP) timeout 120 $(MAKE) assets ASSETS=-check
 
 # Ordinary and long tests run in one pass, so that each package is linked once.
