@@ -20,11 +20,21 @@ export class Slot {
    * Reports whether this tab now has the slot, until it is closed.
    * @returns {Promise<boolean>}
    */
-  lock() {
+  async lock() {
+    // On a busy computer the wait can end before the browser has answered, so the last word is the browser's.
+    return await this.#request({signal: AbortSignal.timeout(maxLockWait)}) || this.#request({ifAvailable: true})
+  }
+
+  /**
+   * Reports whether the browser has granted the lock.
+   * @param {LockOptions} options
+   * @returns {Promise<boolean>}
+   */
+  #request(options) {
     return new Promise(resolve => {
-      navigator.locks.request(this.key, {signal: AbortSignal.timeout(maxLockWait)}, () => {
-        resolve(true)
-        return new Promise(() => {})
+      navigator.locks.request(this.key, options, lock => {
+        resolve(!!lock)
+        return lock && new Promise(() => {})
       }).catch(() => resolve(false))
     })
   }
