@@ -15,6 +15,15 @@ const python = "/usr/bin/python3"
 //go:embed dht_nodes.py
 var dhtProgram string
 
+// onlyReplies keeps the nodes from calling a computer first.
+//
+// libtorrent pings the writers that other nodes have named. If the computer then uses that node, a [Tracking] router
+// gives the flow another port, and Linux reuses that port for the computer's next flows, including its knocks. Among
+// millions of nodes, a computer hardly ever uses one that has pinged it. Here it uses half of them.
+const onlyReplies = `table inet dht {
+	chain forward { type filter hook forward priority 0; udp sport 6881 ct state new drop; }
+}`
+
 // A DHT is a Mainline DHT of real libtorrent nodes that know only each other.
 type DHT struct {
 	Nodes []string // each as IP:port, and in a /16 of its own
@@ -41,6 +50,7 @@ func (in *Internet) DHT(nodes int) *DHT {
 	d.machine.Shell("echo '%s' | ip -batch -", addAddresses)
 	in.core.Shell(`echo '%s' | ip -batch -
 		cd /proc/sys/net/ipv4; echo 1 > ip_forward; echo 0 | tee conf/*/send_redirects`, addRoutes)
+	in.core.Shell("nft '%s'", onlyReplies)
 
 	program := d.machine.Command(python, args...)
 	_, err := program.StdinPipe() // it ends with the test's process at the latest
