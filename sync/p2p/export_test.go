@@ -94,3 +94,6 @@ func (n *Net) Tracked() int {
 func (n *Net) DialSocketsWith(dial func(context.Context, string) (net.Conn, error)) {
 	n.pipes.dialSocket = dial
 }
+
+// Welcomed reports whether a peer may gossip.
+func (n *Net) Welcomed(p peer.ID) bool { return n.welcomed(p) }

@@ -724,12 +724,26 @@ func double(t *testing.T, name string, h host.Host, to *node) network.Stream {
 	return s
 }
 
+// polite is a host that opens no stream before a node has welcomed it. Plain gossipsub announces its subscription only
+// once, so neither side's first stream may fail.
+type polite struct {
+	host.Host
+	to *node
+}
+
+func (h polite) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
+	for !h.to.net.Welcomed(h.ID()) && ctx.Err() == nil {
+		time.Sleep(5 * time.Millisecond)
+	}
+	return h.Host.NewStream(ctx, p, ids...)
+}
+
 // TestGossipEndsWithSession checks that gossip stops when a session ends, even if the peer stays connected.
 func TestGossipEndsWithSession(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
+	hears := must(joinGossip(t, polite{h, ana}).Subscribe())
 	s := double(t, "Bo", h, ana)
-	hears := must(joinGossip(t, h).Subscribe())
 	heard := make(chan []byte, 100)
 	go func() {
 		for {
