@@ -50,6 +50,7 @@ func TestFailuresOutsideTestsAreExplained(t *testing.T) {
 	tier.Long(t)
 	for _, c := range []struct{ folder, marks, want string }{
 		{"crash", "", "panic: out of order"},
+		{"script", "", "TestScript\tFAIL: a.txtar:3: no match\n"},
 		{"broken", "", "undefined: missing"},
 		{"crash", "Long", "no test in [./testdata/crash] is marked Long"},
 	} {

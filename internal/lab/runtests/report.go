@@ -84,8 +84,10 @@ func (r *report) add(e event) {
 // firstError returns the first line of the first error of the test that has ended, or "".
 func (r *report) firstError(end event) string {
 	for _, e := range r.pending[end.Package] {
-		if e.Test == end.Test && e.OutputType == "error" {
-			return strings.TrimSpace(e.Output)
+		line := strings.TrimSpace(e.Output)
+		isScriptError := strings.HasPrefix(line, "FAIL: ") // testscript logs its error, and fails without one
+		if e.Test == end.Test && (e.OutputType == "error" || isScriptError) {
+			return line
 		}
 	}
 	return ""
