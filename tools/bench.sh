@@ -13,7 +13,7 @@ coops=$(mktemp -d)
 trap 'rm -r "$coops"' EXIT
 
 # "go test" passes if its pattern matches nothing, so the output must have a result.
-measure='"$@" | tee /dev/stderr | grep ^BenchmarkTarget >/dev/null'
+measure='"$@" | awk "{ print } /^BenchmarkTarget/ { found = 1 } END { exit !found }"'
 
 for benchmark in $benchmarks; do
 	name=${benchmark#*:}
