@@ -1,33 +1,26 @@
 package main
 
-import (
-	"runtime"
-	"runtime/debug"
-	"runtime/metrics"
-)
+import "runtime/debug"
 
 const (
-	// minGCPercent keeps a large heap from running far ahead of its contents, because WebAssembly never gives memory
-	// back.
-	minGCPercent = 50
+	// gcPercent keeps the heap from running far ahead of its contents, because WebAssembly never gives memory back.
+	gcPercent = 50
 
-	// minHeapGoal is how far any heap may grow before it is collected. A start stays below it, and the beginning of an
-	// initial sync needs few collections.
-	minHeapGoal = 72 << 20
-
-	// assumedLiveBytes stands in for a smaller live heap. The runtime scales its own minimum of 4 MiB by the
-	// percentage, and takes that as the goal of the first collection.
-	assumedLiveBytes = 4 << 20
+	// ballastBytes lets the heap grow by half as much again between two collections. Otherwise a small heap would be
+	// collected every few megabytes.
+	ballastBytes = 40 << 20
 )
 
-// paceCollector sets the goal of the next garbage collection, and runs again after it. The first call turns on the
-// collector, which node-worker.js has turned off.
-func paceCollector() {
-	sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
-	metrics.Read(sample)
-	live := max(int(sample[0].Value.Uint64()), assumedLiveBytes)
-	debug.SetGCPercent(max(minGCPercent, 100*(minHeapGoal-live)/live))
+// ballast counts as live heap. It is never touched, so the system gives it no memory.
+//
+// A percentage that follows the heap's size would be no substitute. The program learns of a collection only after the
+// sweep, and a percentage that suited a small heap lets a larger one grow far until then.
+//
+//lint:ignore U1000 It only has to stay reachable.
+var ballast []byte
 
-	// The object has a pointer, so it is allocated by itself. Nothing refers to it, and the next collection frees it.
-	runtime.AddCleanup(new(*int), func(struct{}) { paceCollector() }, struct{}{})
+// startCollector turns on the garbage collector, which node-worker.js has turned off.
+func startCollector() {
+	ballast = make([]byte, ballastBytes)
+	debug.SetGCPercent(gcPercent)
 }

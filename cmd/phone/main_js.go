@@ -18,7 +18,7 @@ var version = "unknown"
 var shell = js.Global().Get("shell")
 
 func main() {
-	paceCollector()
+	startCollector()
 	useLocalZone()
 	kvfs.BeforeErasing = deleteLastHome
 	if err := kvfs.Mount(); err != nil {
