@@ -4,9 +4,9 @@
 
 # What users feel in a co-op of the usual size, and the comparison with Syncthing. FOLDER:NAME stands for the
 # benchmark BenchmarkTargetNAME in that folder.
-FELT = ./ui/web:Reads/-usual ./cmd/coop:Reads/-usual ./internal/lab/compat:History/rules-9 ./cmd/internal/host:SampleOpens \
-	./cmd/internal/delegate:Arrival ./ui/web:Keystroke ./internal/lab/compat:LiveWriting ./cmd/phone:PhoneStart \
-	./ui/web/internal/orders:CatalogueImport ./internal/lab/mesh:ConnectAndPay
+FELT = ./ui/web:Reads/-usual ./cmd/coop:Reads/-usual ./cmd/internal/host:SampleOpens ./cmd/internal/delegate:Arrival \
+	./ui/web:Keystroke ./internal/lab/compat:LiveWriting ./cmd/phone:PhoneStart ./ui/web/internal/orders:CatalogueImport \
+	./internal/lab/mesh:ConnectAndPay
 
 # All other benchmarks that have targets, and the folders that measure in a test.
 REST = $(filter-out $(FELT),$(shell grep -r '^func BenchmarkTarget' --include='*_test.go' $(SOURCES) | \
