@@ -199,7 +199,24 @@ type (
 )
 
 // ListProposals returns a page of proposals. It is the handler of [ProposalsRoute].
-func ListProposals(pr *api.Presenter, q ProposalsRequest) (out ProposalsResponse, err error) {
+func ListProposals(pr *api.Presenter, q ProposalsRequest) (ProposalsResponse, error) {
+	effect := PresentEffect
+	if q.Brief {
+		effect = briefEffect
+	}
+	return listProposals(pr, q, func(p proposal.Proposal) Proposal { return describeProposal(pr, p, effect) })
+}
+
+// ListProposalTitles is like [ListProposals], but fills in only the ID and the display title. It counts no votes.
+func ListProposalTitles(pr *api.Presenter, q ProposalsRequest) (ProposalsResponse, error) {
+	return listProposals(pr, q, func(p proposal.Proposal) Proposal {
+		return Proposal{ID: p.ID, DisplayTitle: pr.DisplayTitle(p)}
+	})
+}
+
+func listProposals(
+	pr *api.Presenter, q ProposalsRequest, present func(proposal.Proposal) Proposal,
+) (out ProposalsResponse, err error) {
 	page, err := api.NewPager(q.Page, api.RankedID.Compare, func(typed string) (api.RankedID, error) {
 		p, err := view.FindProposal(pr.State, typed)
 		return api.RankedID{Rank: pr.SortableTime(p.Opened), ID: p.ID}, err
@@ -231,10 +248,7 @@ func ListProposals(pr *api.Presenter, q ProposalsRequest) (out ProposalsResponse
 	api.OfferRanked(page, rows, wanted)
 	show := func(row api.RankedID) Proposal {
 		p, _ := pr.State.Proposals.Proposals.Get(row.ID)
-		if q.Brief {
-			return describeProposal(pr, p, briefEffect)
-		}
-		return PresentProposal(pr, p)
+		return present(p)
 	}
 	out.Proposals, out.Next = api.ConvertPage(page, show, func(row Proposal) record.ID { return row.ID })
 	return out, nil

@@ -43,7 +43,7 @@ func showRegister(pr *api.Presenter, r *kit.Request) (out kit.Page, err error) {
 		return out, err
 	}
 	d.loadRows(pr)
-	passed, err := decideapi.ProposalsRoute.Answer(pr, decideapi.ProposalsRequest{Status: "passed"})
+	passed, err := decideapi.ListProposalTitles(pr, decideapi.ProposalsRequest{Status: "passed"})
 	d.Decisions = passed.Proposals
 	return kit.Page{Template: "register", Title: "Register of members", Data: d}, err
 }
