@@ -93,14 +93,17 @@ func listMessages(pr *api.Presenter, q MessagesRequest) (out MessagesResponse, e
 		if q.About != "" && m.About != about {
 			continue
 		}
-		switch shown := describeMessage(pr, m); {
-		case q.Search != "" && !query.Finds(shown.Text, shown.With.Name):
-		case len(out.Messages) == size:
-			out.Next = out.Messages[size-1].ID.String()
-			return out, nil
-		default:
-			out.Messages = append(out.Messages, shown)
+		if q.Search != "" {
+			words, _ := pr.Unseal(m.ID) // an unreadable message is still found by the person's name
+			if !query.Finds(words, pr.Who(m.With).Name) {
+				continue
+			}
 		}
+		if len(out.Messages) == size {
+			out.Next = out.Messages[size-1].ID.String()
+			break
+		}
+		out.Messages = append(out.Messages, describeMessage(pr, m))
 	}
 	return out, nil
 }
