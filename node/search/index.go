@@ -10,7 +10,7 @@ import (
 	"coop/node/view"
 )
 
-// indexes is what successive views share.
+// indexes holds the indexes that successive views share.
 type indexes struct {
 	byName    map[string]*index
 	described int // see [Work]

@@ -25,7 +25,7 @@ type Source[V any] struct {
 	Rows iter.Seq2[record.ID, V]
 }
 
-// An Entry is what an index has of one row. Its slices must not be modified.
+// An Entry is the indexed form of one row. Its slices must not be modified.
 type Entry struct {
 	ID   record.ID
 	Rank int64  // the higher, the earlier among the results
