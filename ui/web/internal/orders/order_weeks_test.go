@@ -294,6 +294,12 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 		c.sync(c.bo)
 		c.wait(2 * day)
 		c.awaitOrders(order.Closed)
+		// The teller continues the series before the buyer is back. The buyer's laptop would otherwise do so two seconds
+		// after it syncs, which may be just as it is shut, and then both would have done it.
+		c.wait(time.Hour)
+		c.ana.Await("the next orders", func(v *view.View) bool {
+			return len(slices.Collect(v.State.Committed.Orders.Active())) == 8
+		})
 
 		c.sync(c.bo)
 		c.handOutBread(bread)
@@ -338,10 +344,13 @@ func TestThreeWeeksNeedNoVoteOrReview(t *testing.T) {
 				t.Errorf("week %d: %+v waits for a review", week, cost)
 			}
 		}
-		if turnover := 40*bill + 20*customersBill; len(all) != 20 || turnover < 190_000 || s.Problems().Len() > 0 {
-			t.Fatalf("week %d has %d sales, a turnover of %d and %d rejected records", week, len(all), turnover, s.Problems().Len())
+		for _, p := range s.Problems().All() {
+			t.Fatalf("week %d: a record of the kind %s was rejected: %v", week, p.Kind, &p.Reason)
 		}
-		c.wait(3*day + 7*time.Hour)
+		if turnover := 40*bill + 20*customersBill; len(all) != 20 || turnover < 190_000 {
+			t.Fatalf("week %d has %d sales and a turnover of %d", week, len(all), turnover)
+		}
+		c.wait(3*day + 6*time.Hour)
 	}
 	if now := c.ana.See().State.Proposals.Proposals.Len(); now != proposals {
 		t.Errorf("the weeks took %d proposals", now-proposals)
