@@ -43,7 +43,9 @@ func (c *Coop) AnnouncedRules(device record.Key) int64 {
 			ref = n.Prev
 			continue
 		}
-		if _, closes := c.earlyCloseAt(ref); closes {
+		_, closes := c.earlyCloseAt(ref)
+		_, settles := c.SettlementAt(ref)
+		if closes || settles {
 			ref = n.Prev
 			continue
 		}

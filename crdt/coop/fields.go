@@ -55,7 +55,7 @@ func fieldsOf(all []Field, name string, v reflect.Value) []Field {
 		return all
 	case kind == reflect.Array && !names:
 		value = v.Bytes()
-	case v.Type() == reflect.TypeFor[consent.Shown]():
+	case v.Type() == reflect.TypeFor[consent.Shown](), name == "base" && kind == reflect.String:
 		value = []byte(v.String())
 	}
 	return append(all, Field{name, value})

@@ -77,7 +77,7 @@ func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
 	}
 	before, payments := s.uncommitted(owner.ID, st), s.Ledger.Payments.Len()
 	spentForOther := s.spentFor(helper, st.other)
-	if err := d.act(s, owner, act); err != nil {
+	if err := s.applyOnBase(d.act, owner, act); err != nil {
 		return err
 	}
 	s.noteHelper(by.ID, owner.ID, act, st.thing, ledger.Number(payments))

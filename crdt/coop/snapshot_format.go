@@ -25,6 +25,7 @@ var currentFormat = format{snapshotVersion, member.Rules}
 // TestKeptCachesEqualReplay in internal/lab/compat compares the caches in its fixture with a replay.
 var earlierFormats = []format{
 	{65, 8}, // 0.9
+	{66, 9}, // 0.10
 }
 
 var errOutdatedWriter = errors.New("snapshot of a program that was too old for its records")

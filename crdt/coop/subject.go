@@ -58,7 +58,7 @@ var subjects = []struct {
 	{datedRules{}, member.DatedPayments}, {clientRules{}, member.ClientWork}, {networkRules{}, member.Networks},
 	{returnRules{}, member.FiledReturns}, {dismissalRules{}, member.Dismissals},
 	{departureRules{}, member.DatedDepartures}, {purchaseRules{}, member.BudgetPurchases},
-	{bookedRules{}, member.BookedServices},
+	{bookedRules{}, member.BookedServices}, {baseRules{}, member.EditBases},
 }
 
 // noRules provides a subject with defaults that do nothing.
@@ -110,7 +110,7 @@ func (s *step) runAdded(k kind, by member.Member, r *record.Record) error {
 	if err != nil {
 		return err
 	}
-	if err = s.atomically(func() error { return k.act(s, by, r) }); err == nil {
+	if err = s.atomically(func() error { return s.applyOnBase(k.act, by, r) }); err == nil {
 		s.dateDelivery(r)
 	}
 	return err

@@ -249,7 +249,8 @@ func sliceDecoder(element decodeFunc) decodeFunc {
 	}
 }
 
-// structDecoder returns the decoder for a struct that is tagged as an array, and has no other options.
+// structDecoder returns the decoder for a struct that is tagged as an array, and has no other options
+// than fields that are left out.
 func structDecoder(t reflect.Type, depth int) decodeFunc {
 	if blank, ok := t.FieldByName("_"); !ok || len(blank.Index) > 1 || blank.Tag.Get("cbor") != ",toarray" {
 		return decline
@@ -258,7 +259,7 @@ func structDecoder(t reflect.Type, depth int) decodeFunc {
 	var decoders []decodeFunc
 	for i := range t.NumField() {
 		switch f := t.Field(i); {
-		case f.Name == "_":
+		case f.Name == "_", f.Tag.Get("cbor") == "-":
 		case f.Anonymous || f.Tag.Get("cbor") != "" || f.Tag.Get("json") != "":
 			return decline
 		case f.IsExported():

@@ -24,6 +24,15 @@ import (
 // MarshalFields encodes the struct v as a field list.
 func MarshalFields(v any) []byte { return Marshal(toFieldList(reflect.Indirect(reflect.ValueOf(v)))) }
 
+// AppendField adds a field to an encoded field list, whose numbers must all be lower.
+func AppendField(list []byte, number uint32, value any) ([]byte, error) {
+	var fields []cbor.RawMessage
+	if err := decMode.Unmarshal(list, &fields); err != nil {
+		return nil, err
+	}
+	return Marshal(append(fields, Marshal([2]any{number, value}))), nil
+}
+
 // UnmarshalFields decodes a field list into the zero struct that v points to. It accepts only the
 // bytes that [MarshalFields] would produce, and no field that is newer than the given rules version.
 func UnmarshalFields(b []byte, v any, rules int64) error {

@@ -65,6 +65,8 @@ type Category struct {
 	Name   string   `field:"3"` // in English for a standard category, until it is renamed; see [Category.Title]
 	Number string   `field:"4"` // the number that the co-op's accountant uses, or ""
 	Hidden bool     `field:"5"` // see [State.Offered]
+
+	Base record.Bytes `field:"20,since=10" cbor:"-" json:"-"` // see [member.EditBases]; it is never stored
 }
 
 // Title returns c's name for people. A standard category is translated unless it was renamed.
@@ -151,6 +153,7 @@ func (s *State) Put(people *member.State, by member.Member, r *record.Record) er
 			return reason.New("category/number-taken", c.Number, other.Title())
 		}
 	}
+	c.Base = ""
 	s.changed.Put(c.Code, c)
 	return nil
 }

@@ -39,12 +39,16 @@ type EditBody struct {
 	Details     record.ID  `field:"9"`
 	SetArchived bool       `field:"10"`
 	Archived    bool       `field:"11"`
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // NotesBody replaces a client's sealed notes, and erases the earlier ones.
 type NotesBody struct {
 	Client record.ID `field:"1"`
 	Notes  record.ID `field:"2"` // a document by the author, or zero
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // ListingBody makes one of the author's listings the co-op's own offer, or makes any listing its owner's again.

@@ -103,6 +103,8 @@ type StockBody struct {
 
 	Taken    int64 `field:"7,since=4"` // the listing's row in [State.Taken], as the author saw it
 	HasTaken bool  `field:"8,since=4"` // whether Taken is stated; otherwise Count is final
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // body is implemented by the record bodies above. Its method checks the rules that need no state.

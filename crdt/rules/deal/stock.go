@@ -69,6 +69,20 @@ func (c change) setStock(b StockBody) error {
 	return nil
 }
 
+// StockOf returns the body that states a listing's stock. Its count includes what was taken since the first count, so
+// a sale does not change it.
+func (s *State) StockOf(listing record.ID) StockBody {
+	stock, counted := s.Stocks.Get(listing)
+	if !counted {
+		return StockBody{Listing: listing, Mode: Unlimited}
+	}
+	taken, _ := s.Taken.Get(listing)
+	return StockBody{
+		Listing: listing, Count: stock.Count + taken, Mode: stock.Mode, Unit: stock.Unit, Price: stock.Price,
+		Loan: stock.Loan,
+	}
+}
+
 // Available returns what accepting a request would take from its listing, or why that is not there.
 func (s *State) Available(d Deal) (Hold, error) {
 	switch stock, counted := s.Stocks.Get(d.Listing); {

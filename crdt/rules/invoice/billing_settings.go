@@ -25,6 +25,8 @@ type Setup struct {
 	Exemption string   `field:"5"` // why an invoice has no tax, unless the client's [Terms] say so
 	Series    string   `field:"6"` // the first number, or "" for the program's default
 	Letter    bool     `field:"7"` // whether the paper is US Letter, and not A4
+
+	Base record.Bytes `field:"20,since=10" cbor:"-" json:"-"` // see [member.EditBases]; it is never stored
 }
 
 // Tax describes the tax that the co-op charges.
@@ -33,6 +35,8 @@ type Tax struct {
 	Name  string   `field:"1"` // such as "VAT"
 	From  bank.Day `field:"2"`
 	Rates []int64  `field:"3"` // in millionths, the usual one first; empty if it charges none
+
+	Base record.Bytes `field:"20,since=10" cbor:"-" json:"-"` // see [member.EditBases]; it is never stored
 }
 
 // Terms says how one client is billed, apart from their hourly rate.
@@ -44,6 +48,8 @@ type Terms struct {
 	Inclusive bool          `field:"4"` // whether their prices include tax
 	Exemption string        `field:"5"`
 	Prices    []Price       `field:"6"`
+
+	Base record.Bytes `field:"20,since=10" cbor:"-" json:"-"` // see [member.EditBases]; it is never stored
 }
 
 // Price is a fixed monthly fee, a further hourly rate, or the price of something that is counted, such as a delivery.
@@ -74,6 +80,7 @@ func (s *State) Tax() Tax {
 }
 
 func (x act) putSetup(b Setup) error {
+	b.Base = ""
 	x.setup.Put(record.ID{}, b)
 	return b.Check()
 }
@@ -94,6 +101,7 @@ func (x act) putTax(b Tax) error {
 	if !isDay(b.From) {
 		return reason.New("invoice/day")
 	}
+	b.Base = ""
 	x.tax.Put(record.ID{}, b)
 	return x.Categories.PutTax(b.Name, b.Rates)
 }
@@ -112,6 +120,7 @@ func (x act) putTerms(b Terms) error {
 			return reason.New("invoice/range")
 		}
 	}
+	b.Base = ""
 	x.Terms.Put(b.Client, b)
 	return err
 }

@@ -43,6 +43,8 @@ type AppointBody struct {
 	Meeting   record.ID `field:"1"`
 	Chair     record.ID `field:"2"`
 	Secretary record.ID `field:"3"`
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // CancelBody is the body of a [KindCancel] record.

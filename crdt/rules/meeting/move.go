@@ -26,6 +26,8 @@ type MoveBody struct {
 	Start   int64       `field:"4"` // Unix milliseconds
 	End     int64       `field:"5"` // Unix milliseconds, or 0 for the [UsualLength]
 	Place   string      `field:"6"`
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // MayMove reports whether by may change the meeting's notice.

@@ -126,6 +126,10 @@ const (
 	BookedServices      Feature = "booked-services"      // a booking is one job, which carries its price to the invoice
 )
 
+// EditBases is the feature of rules version 10 by which an act that replaces a value can state a base: a hash of the
+// value that its author saw. It is rejected if the value has changed. See docs/protocol/edits.md.
+const EditBases Feature = "edit-bases"
+
 // features has the version of the rules that introduced each feature.
 var features = map[Feature]int64{
 	Trading: 2, Polls: 2, Meetings: 2, Profiles: 2, Bookkeeping: 2, OwnRoles: 2, Discussions: 2, PhoneApp: 2,
@@ -153,6 +157,8 @@ var features = map[Feature]int64{
 
 	ChosenPeople: 9, LateVoters: 9, Dismissals: 9, DatedDepartures: 9, NewTellerDevices: 9, RulesAtMeetings: 9,
 	ManyWeights: 9, CorrectedAttendance: 9, CompleteReturns: 9, BudgetPurchases: 9, BookedServices: 9,
+
+	EditBases: 10,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

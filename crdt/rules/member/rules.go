@@ -5,7 +5,7 @@ import "coop/crdt/reason"
 // Rules is the latest version of the state machine's rules that this program implements. It also
 // implements all earlier versions: each rule that differs between them is a [Feature]. Every
 // co-op starts at version 1.
-const Rules = 9
+const Rules = 10
 
 // NewerRules is the reason code for rules that this program does not implement. Its arguments are
 // the required version and [Rules].

@@ -29,6 +29,8 @@ type Choice struct {
 	Hidden []Part `field:"2"` // in ascending order
 
 	Added []Part `field:"3,since=5"` // the parts in use that are off by default, such as [Clients]
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // Job returns the co-op's main job, which is one of the [Jobs].

@@ -62,6 +62,8 @@ type CatalogueBody struct {
 	// Listed has articles as the price list states them, and Chosen what a buyer has made of each. No rule reads them.
 	Listed []Article `field:"6,since=5"`
 	Chosen []Article `field:"7,since=5"`
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // OpenBody opens an order, whose ID is that of the record.
@@ -123,6 +125,8 @@ type StandingBody struct {
 	Lines  []StandingLine `field:"3"`
 	Terms  StandingTerms  `field:"4,since=3"`
 	Names  []uint32       `field:"5,since=4"` // the [NameKey] of each line; by default that in the catalogue
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // NewPrice is a changed net price.

@@ -104,6 +104,8 @@ type AmendBody struct {
 	Order    record.ID `field:"1"`
 	Put      []Article `field:"2"` // added, or replacing the article with the same code
 	Withdraw []string  `field:"3"` // codes; only while the order is open
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // CaseCount says how many cases of an article to buy.

@@ -30,6 +30,14 @@ type Details struct {
 	Limit       int64           // the most that one order buys or, on the shelf, that one customer gets; 0 for any
 }
 
+// PhotoName returns the photo as a [DetailsBody] names it.
+func (d Details) PhotoName() string {
+	if len(d.Photos) == 0 {
+		return ""
+	}
+	return d.Photos[0].String()
+}
+
 // DetailsBody replaces the details of an article.
 type DetailsBody struct {
 	Supplier    record.ID `field:"1"` // or zero for the shelf
@@ -38,6 +46,8 @@ type DetailsBody struct {
 	Description string    `field:"4"`
 	Photo       string    `field:"5"` // see [listing.Photo.String], or empty
 	Limit       int64     `field:"6"`
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // OwnBody says whether a supplier's goods are the co-op's own, such as its bread.
@@ -68,6 +78,12 @@ func (s *State) DetailsOf(supplier record.ID, a Article) Details {
 	if !ok || (supplier != (record.ID{}) && !slices.Contains(d.Names, NameKey(a.Name))) {
 		return Details{}
 	}
+	return d
+}
+
+// StoredDetails returns the details under a code, whichever article they belong to.
+func (s *State) StoredDetails(supplier record.ID, code string) Details {
+	d, _ := lookup(s.details, codeKeyOf(supplier, code))
 	return d
 }
 

@@ -35,6 +35,15 @@ func (s *State) StandingOf(who record.ID) iter.Seq[StandingOrder] {
 	}
 }
 
+// StandingAt returns the body that states the standing order with a key in [State.Standing], if there is one.
+func (s *State) StandingAt(key Key) (StandingBody, bool) {
+	standing, ok := s.Standing.Get(key)
+	names, _ := lookup(s.named, key)
+	return StandingBody{
+		Series: standing.Series, Unit: standing.Unit, Lines: standing.Lines, Terms: s.TermsOf(key), Names: names.All,
+	}, ok
+}
+
 func (b StandingBody) check() error {
 	if len(b.Lines) > MaxLines {
 		return reason.New("order/too-many-lines", len(b.Lines), MaxLines)

@@ -58,6 +58,8 @@ type Details struct {
 
 	// Prepay asks customers to pay fixed prices on acceptance. Buyers may change it too, and an effect does not.
 	Prepay bool `field:"10,since=5"`
+
+	Base record.Bytes `field:"20,since=10" cbor:"-" json:"-"` // see [member.EditBases]; it is never stored
 }
 
 // Check validates f without any state.
@@ -100,9 +102,10 @@ func (d Details) or(old Details) Details {
 		d.Logo = old.Logo
 	}
 	return Details{
-		cmp.Or(d.Name, old.Name), cmp.Or(d.Tagline, old.Tagline), cmp.Or(d.Colour, old.Colour),
-		cmp.Or(d.Language, old.Language), cmp.Or(d.Contact, old.Contact), cmp.Or(d.Pickup, old.Pickup),
-		cmp.Or(d.Legal, old.Legal), cmp.Or(d.Privacy, old.Privacy), d.Logo, old.Prepay,
+		Name: cmp.Or(d.Name, old.Name), Tagline: cmp.Or(d.Tagline, old.Tagline), Colour: cmp.Or(d.Colour, old.Colour),
+		Language: cmp.Or(d.Language, old.Language), Contact: cmp.Or(d.Contact, old.Contact),
+		Pickup: cmp.Or(d.Pickup, old.Pickup), Legal: cmp.Or(d.Legal, old.Legal),
+		Privacy: cmp.Or(d.Privacy, old.Privacy), Logo: d.Logo, Prepay: old.Prepay,
 	}
 }
 
@@ -135,6 +138,7 @@ func (d Details) switchesPrepay(old Details) bool {
 }
 
 func (x act) edit(d Details) error {
+	d.Base = ""
 	f, open := x.Storefront()
 	switch {
 	case !open:

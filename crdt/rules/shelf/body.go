@@ -25,6 +25,8 @@ type StockBody struct {
 	Fund   record.ID   `field:"2"` // zero for the treasury
 	Lines  []StockLine `field:"3"`
 	Source record.ID   `field:"4"` // the order whose surplus this is, or zero
+
+	Base record.Bytes `field:"20,since=10"` // see [member.EditBases]
 }
 
 // StockLine adds, changes, counts or removes one item.
@@ -86,3 +88,6 @@ func (l StockLine) check() error {
 	}
 	return cmp.Or(text.CheckLine(l.Code), text.CheckLine(l.Name))
 }
+
+// Edits reports whether l states the name, the price and the fund of its item.
+func (l StockLine) Edits() bool { return !l.Remove && !l.StockOnly }
