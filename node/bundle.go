@@ -24,7 +24,7 @@ func (n *Node) FileSyncer() filesync.Syncer {
 			n.noteContact()
 			n.clock.FileRead()
 		},
-		Finish: func() { n.clock.Check(); n.replica.Finish(n.cfg.Now(), n.files.last) },
+		Finish: func() { n.finishForFile(n.files.last) },
 		Verify: func(ctx context.Context, rs []*record.Record) {
 			n.verifyBallots(ctx, rs, func() bool { return true })
 		}}
@@ -45,9 +45,6 @@ func (n *Node) UnattendedFileSyncer() filesync.Syncer {
 		n.noteContact()
 		n.clock.FileRead()
 	}
-	s.Finish = func() {
-		n.clock.Check()
-		n.replica.Finish(n.cfg.Now(), false)
-	}
+	s.Finish = func() { n.finishForFile(false) }
 	return s
 }

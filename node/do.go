@@ -153,9 +153,9 @@ func (n *Node) author() (*command.Author, error) {
 	if err := n.KeyLock.Pass(); err != nil {
 		return nil, err
 	}
-	held := func(id record.ID) int64 { return n.replica.HeldSince(id, v.Now).UnixMilli() }
-	return &command.Author{
-		View: v, Effects: service.AllEffects, Key: n.cfg.DataDir.Device(),
-		Words: n.cfg.DataDir.Secrets().Words, Held: held,
-	}, nil
+	a := service.NewAuthor(v)
+	a.Key = n.cfg.DataDir.Device()
+	a.Words = n.cfg.DataDir.Secrets().Words
+	a.Held = func(id record.ID) int64 { return n.replica.HeldSince(id, v.Now).UnixMilli() }
+	return a, nil
 }

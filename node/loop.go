@@ -66,6 +66,7 @@ func (n *Node) runDueWork() time.Duration {
 		n.commit() // write the automatic records that were held back
 	}
 	n.signOutbox()
+	n.redoEditsInLoop()
 	n.returnLoanedPhrase()
 	n.repairStore()
 	n.rememberDelivery()

@@ -107,6 +107,7 @@ type Node struct {
 	bugs             loggedBugs // safe for concurrent use
 
 	checkpoint  checkpointer
+	edits       editWatch
 	snapshots   snapshot.Saver
 	eraser      eraser.Eraser
 	others      view.Others

@@ -28,13 +28,14 @@ type Author struct {
 	*view.View
 	// the kinds of effect that a proposal may have; only a command that reads one needs them
 	Effects Effects
+	Edits   Edits                 // or nil, for an author whose acts cannot meet a concurrent edit
 	Key     *record.Private       // this device's signing key
 	Words   string                // the recovery phrase, or "" if it is not stored here
 	Held    func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
 }
 
 // Permitted returns the records of cmd if the rules allow each in turn, so that a
-// record that would be rejected is never signed. It binds each consent to what the user sees.
+// record that would be rejected is never signed. It binds each consent and each edit to what the user sees.
 func (a *Author) Permitted(cmd Command) ([]Unsigned, error) {
 	records, err := a.recordsOf(cmd)
 	if err != nil {
@@ -46,8 +47,9 @@ func (a *Author) Permitted(cmd Command) ([]Unsigned, error) {
 			s.Body = s.Naming(id)
 		} else {
 			s.Kind, s.Body = trial.Acts().Bind(s.Kind, s.Body)
-			records[i] = s
 		}
+		s = a.withBase(trial.Acts(), s)
+		records[i] = s
 		id = trial.NextID()
 		if err := a.tryRecord(trial, id, s); err != nil {
 			return nil, err

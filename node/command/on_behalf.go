@@ -44,7 +44,9 @@ func (a *Author) asSigned(s Unsigned) (Unsigned, error) {
 
 // OnBehalfOf returns s wrapped in the record with which a helper acts on the account of owner.
 func (s Unsigned) OnBehalfOf(owner record.ID) Unsigned {
-	return FieldRecord(coop.KindOnBehalf, coop.OnBehalfBody{Owner: owner, Kind: s.Kind, Body: s.Body})[0]
+	s.Body = record.MarshalFields(coop.OnBehalfBody{Owner: owner, Kind: s.Kind, Body: s.Body})
+	s.Kind = coop.KindOnBehalf
+	return s
 }
 
 // AnswerTo returns the record that answers p. An officer answers a helper's request in place of the account's owner.

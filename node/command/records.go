@@ -20,6 +20,13 @@ type Unsigned struct {
 	// SignOfLife is set by [Author.GatedRecords] if the record is meant to contradict a departure notice.
 	SignOfLife bool
 
+	// Text is the value that the document which the act names will hold, while that is not signed yet. See [Edits].
+	Text any
+
+	// Redoes is the edit that the act makes again, or zero. Attempt counts how often the program has done so unasked.
+	Redoes  record.ID
+	Attempt int
+
 	inOwnName bool // whether a helper signs it as themselves, also while acting for someone else
 }
 
@@ -39,6 +46,12 @@ func NamingInField(kind string, body any, field *record.ID) Unsigned {
 		*field = doc
 		return record.MarshalFields(body)
 	}}
+}
+
+// WithText returns s with a value for [Unsigned.Text].
+func (s Unsigned) WithText(value any) Unsigned {
+	s.Text = value
+	return s
 }
 
 // CreateDocument returns the record that creates a document of a schema from ops.

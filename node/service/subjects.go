@@ -24,6 +24,7 @@ import (
 // notifications that one record causes.
 var Subjects = []view.Subject{
 	computer.RecoverySubject,
+	Edits.Subject(),
 	decide.ProposalSubject,
 	payments.PaymentSubject,
 	people.AdmissionSubject,

@@ -21,7 +21,7 @@ type admissions struct {
 // Every admin's node does so, and the log rejects all admissions but the first as superseded. A node that is still
 // receiving records waits, because the rest may have the admission and whatever came of it.
 func (r *Replica) admitChosen(now time.Time) (tried bool) {
-	if r.admissions.checked == r.coop.Changed() || r.admissions.importing || r.isPulling() || !r.mayWriteDuties() {
+	if r.admissions.checked == r.coop.Changed() || r.admissions.importing || r.IsPulling() || !r.mayWriteDuties() {
 		return false
 	}
 	r.admissions.checked = r.coop.Changed()

@@ -114,7 +114,7 @@ func (r *Replica) catchingUp(now time.Time) (again time.Time, wait bool) {
 	case c.byHand || due(c.until, now, maxCatchUp):
 	case !c.pulled:
 		return again, true
-	case !due(c.heard.Add(catchUpGrace), now, catchUpGrace) || r.isPulling():
+	case !due(c.heard.Add(catchUpGrace), now, catchUpGrace) || r.IsPulling():
 		return now.Add(dueCheckInterval), true
 	}
 	c.until = time.Time{}

@@ -28,7 +28,7 @@ func (r *Replica) checkpointDue(now time.Time) (c coop.DueCheckpoint, ok bool) {
 	if since.Before(c.Since) {
 		c.Since = *since
 	}
-	return c, !r.isPulling() || now.Sub(*since) >= maxCheckpointDelay
+	return c, !r.IsPulling() || now.Sub(*since) >= maxCheckpointDelay
 }
 
 // readsFiles reports whether a sync file is being read, or the next one of the same drive may follow.

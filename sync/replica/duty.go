@@ -146,7 +146,7 @@ func (r *Replica) NextTick(now time.Time) time.Time {
 			next = t
 		}
 	}
-	busy := r.isPulling()
+	busy := r.IsPulling()
 	for _, s := range r.sessions {
 		earlier(s.deadline)
 		if q := s.queued; !q.since.IsZero() {

@@ -114,7 +114,7 @@ func (q queuedPull) delay(busy bool) time.Duration {
 // meanwhile.
 func (r *Replica) startQueuedPulls(now time.Time) {
 	h := r.coop.History()
-	busy := r.isPulling()
+	busy := r.IsPulling()
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		q := s.queued
@@ -132,8 +132,8 @@ func (r *Replica) startQueuedPulls(now time.Time) {
 	}
 }
 
-// isPulling reports whether any of this node's pulls is outstanding.
-func (r *Replica) isPulling() bool {
+// IsPulling reports whether any of this node's pulls is outstanding.
+func (r *Replica) IsPulling() bool {
 	for _, s := range r.sessions {
 		if s.pulling {
 			return true

@@ -17,7 +17,7 @@ var (
 	transport = []string{"sync/wire", "sync/replica", "sync/bundle", "sync/fromhome/", "sync/pipe", "sync/p2p/"}
 
 	services = slices.Concat(
-		[]string{"node/format/", "node/view", "node/search", "node/command"},
+		[]string{"node/format/", "node/view", "node/search", "node/command", "node/edit"},
 		below("node/service", `peers tellers messages decide people accounts debts tax payments banking books work
 			payroll networks market orders billing sales years computer`),
 		[]string{"node/service", "node/sample", "node"},

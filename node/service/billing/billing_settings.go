@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/crdt/rules/bank"
 	"coop/crdt/rules/category"
 	"coop/crdt/rules/invoice"
@@ -134,12 +135,25 @@ func (cmd SetClientPrice) Records(a *command.Author) ([]command.Unsigned, error)
 	if err := cmd.read(a, &p, unit); err != nil {
 		return nil, err
 	}
-	if p.Monthly && a.State.Invoices.HasBilled(t.Client, p.From) {
-		return nil, reason.New("billing/month-billed", p.From.Time().Format("2006-01"))
+	if err := checkUnbilled(a, t.Client, p); err != nil {
+		return nil, err
 	}
 	t.Prices = append(slices.DeleteFunc(t.Prices, func(o invoice.Price) bool { return same(o) && o.From == p.From }), p)
+	return saveTerms(t), nil
+}
+
+// checkUnbilled refuses a monthly fee that starts in a month which has its invoice.
+func checkUnbilled(a *command.Author, client record.ID, p invoice.Price) error {
+	if p.Monthly && a.State.Invoices.HasBilled(client, p.From) {
+		return reason.New("billing/month-billed", p.From.Time().Format("2006-01"))
+	}
+	return nil
+}
+
+// saveTerms sorts the prices of t, and returns its record.
+func saveTerms(t invoice.Terms) []command.Unsigned {
 	slices.SortStableFunc(t.Prices, func(a, b invoice.Price) int { return cmp.Compare(a.From, b.From) })
-	return command.FieldRecord(invoice.KindTerms, t), nil
+	return command.FieldRecord(invoice.KindTerms, t)
 }
 
 // read changes p, which is the latest price with the same text, or zero.

@@ -84,8 +84,7 @@ func movedApart(v *view.View, count history.Ref, changes []history.Ref) map[reco
 // stockChange is one line of a buyer's record.
 type stockChange struct {
 	shelf.StockLine
-	unit string
-	ref  history.Ref
+	ref history.Ref
 }
 
 // stockConflictTasks reports concurrent changes of an item of which only one took effect, until a buyer who has seen
@@ -98,7 +97,7 @@ func stockConflictTasks(v *view.View, stocks []history.Ref) (tasks []view.Task) 
 		}
 		b, _ := view.DecodeFields[shelf.StockBody](v.Load(ref))
 		for _, l := range b.Lines {
-			id, c := shelf.ItemID(l.Code), stockChange{l, b.Unit, ref}
+			id, c := shelf.ItemID(l.Code), stockChange{l, ref}
 			if n := len(later[id]); n > 0 && later[id][n-1].ref == ref {
 				continue
 			}
@@ -125,14 +124,11 @@ func (c stockChange) conflictWith(o stockChange) *reason.Reason {
 	if c.Remove {
 		c, o = o, c
 	}
-	switch edits := !c.StockOnly && !o.StockOnly; {
+	switch {
 	case o.Remove && c.Change > 0:
 		return reason.New("task/removed-apart", goods(c))
-	case edits && !text.Same(c.Name, o.Name):
+	case c.Change > 0 && o.Change > 0 && !text.Same(c.Name, o.Name):
 		return reason.New("task/code-apart", c.Name, o.Name, c.Code)
-	case edits && c.Price != o.Price:
-		return reason.New("task/price-apart", c.Name, reason.Amount{N: c.Price, Unit: c.unit},
-			reason.Amount{N: o.Price, Unit: o.unit})
 	case c.Counted && o.Counted && c.Change != o.Change:
 		return reason.New("task/counts-apart", goods(c), goods(o))
 	}

@@ -59,6 +59,7 @@ var upgradeSummaries = []struct {
 	{member.RulesAtMeetings, reason.New("adopt/rules-at-meetings")},
 	{member.ManyWeights, reason.New("adopt/many-weights")},
 	{member.CorrectedAttendance, reason.New("adopt/corrected-attendance")},
+	{member.EditBases, reason.New("adopt/edit-bases")},
 	{member.BookedServices, reason.New("adopt/booked-services")},
 }
 

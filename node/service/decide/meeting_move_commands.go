@@ -61,7 +61,9 @@ func moveWithAgenda(
 		return record.MarshalFields(b)
 	}
 	edits, err := EditText{Draft: m.Doc.String(), Text: agenda, Base: m.Agenda}.Records(a)
-	return append(edits, command.Unsigned{Kind: meeting.KindMove, Body: naming(m.Doc), Naming: naming}), err
+	// Until the edit is signed, any version that differs from the present one stands in for it.
+	move := command.Unsigned{Kind: meeting.KindMove, Body: naming(m.ID), Naming: naming, Text: agenda}
+	return append(edits, move), err
 }
 
 func readMeetingTime(typed string) (int64, error) {

@@ -200,7 +200,7 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 
 // amendRecords spreads changes to an order's articles over as many records as they need.
 func amendRecords(o order.Order, put []order.Article, withdraw []string) (all []command.Unsigned) {
-	for _, run := range splitForBodies(put, fieldsSize) {
+	for _, run := range splitForBodies(put, func(a order.Article) int { return fieldsSize(a) + changedArticleLen }) {
 		if len(run) > 0 {
 			all = append(all, command.FieldRecord(order.KindAmend, order.AmendBody{Order: o.ID, Put: run})...)
 		}

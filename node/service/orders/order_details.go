@@ -128,12 +128,14 @@ var emailAddress = lazy.Regexp(`^[^\s@<>,;]{1,64}@[^\s@<>,;]{1,180}\.\pL{2,}$`)
 func IsBlank(s string) bool { return strings.TrimSpace(s) == "" }
 
 func detailsRecord(supplier record.ID, a order.Article, d order.Details) []command.Unsigned {
-	b := order.DetailsBody{Supplier: supplier, Code: a.Code, Name: order.NameKey(a.Name), Description: d.Description,
-		Limit: d.Limit}
-	for _, photo := range d.Photos {
-		b.Photo = photo.String()
+	return command.FieldRecord(order.KindDetails, detailsBody(supplier, a, d))
+}
+
+func detailsBody(supplier record.ID, a order.Article, d order.Details) order.DetailsBody {
+	return order.DetailsBody{
+		Supplier: supplier, Code: a.Code, Name: order.NameKey(a.Name), Description: d.Description, Photo: d.PhotoName(),
+		Limit: d.Limit,
 	}
-	return command.FieldRecord(order.KindDetails, b)
 }
 
 // SetOwnGoods says whether a supplier stands for the co-op itself, such as its bakery. Orders that are settled from

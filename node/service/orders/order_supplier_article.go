@@ -108,11 +108,16 @@ func supplierToEdit(a *command.Author, typed string) (order.Supplier, error) {
 
 // save returns the record that stores before with the fields applied. before has no code if the article is new.
 func (f CatalogueFields) save(v *view.View, supplier order.Supplier, before order.Article) ([]command.Unsigned, error) {
-	s := v.State
-	after, err := f.apply(s, before, supplier.Unit)
+	after, err := f.apply(v.State, before, supplier.Unit)
 	if err != nil {
 		return nil, err
 	}
+	return saveArticle(v, supplier, before, after)
+}
+
+// saveArticle returns the records of a buyer's change to a catalogue, and those with which open orders follow it.
+func saveArticle(v *view.View, supplier order.Supplier, before, after order.Article) ([]command.Unsigned, error) {
+	s := v.State
 	isTaken := func(code string) bool {
 		_, ok := s.Orders.CatalogueArticle(supplier.ID, code)
 		return ok && order.CodeKey(code) != order.CodeKey(before.Code)

@@ -10,6 +10,7 @@ import (
 	"coop/crdt/rules/order"
 	"coop/crdt/text"
 	"coop/node/command"
+	"coop/node/edit"
 	"coop/node/format/pricelist"
 	"coop/node/view"
 )
@@ -231,8 +232,10 @@ func (c CatalogueChange) records() (all []command.Unsigned) {
 		codes = append(codes, article.Code)
 	}
 	put := slices.Clone(c.Added)
+	isChanged := map[string]bool{}
 	for _, pair := range c.Changed {
 		put = append(put, pair[1])
+		isChanged[pair[1].Code] = true
 	}
 	add := func(b order.CatalogueBody) {
 		b.Supplier = c.Supplier.ID
@@ -245,10 +248,14 @@ func (c CatalogueChange) records() (all []command.Unsigned) {
 	}
 	isSame := func(a order.Article) bool { return len(c.same) > 0 && c.same[order.CodeKey(a.Code)] }
 	size := func(a order.Article) int {
-		if isSame(a) {
-			return fieldsSize(a) + len(record.Marshal(a.Code))
+		n := fieldsSize(a) + edit.AdditionLen
+		if isChanged[a.Code] {
+			n += changedArticleLen
 		}
-		return fieldsSize(a)
+		if isSame(a) {
+			n += len(record.Marshal(a.Code))
+		}
+		return n
 	}
 	for _, run := range splitForBodies(put, size) {
 		b := order.CatalogueBody{Put: run}

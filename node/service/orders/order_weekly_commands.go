@@ -41,10 +41,7 @@ func (cmd EditOrder) Records(a *command.Author) ([]command.Unsigned, error) {
 	if err != nil {
 		return nil, err
 	}
-	plan := a.State.Orders.PlanOf(o.ID)
-	before := order.EditBody{Title: o.Title, Note: o.Note, ClosesAt: o.ClosesAt, Pickup: plan.Pickup,
-		Minimum: o.Minimum, Repeat: plan.Repeat, Schedule: a.State.Orders.ScheduleOf(o.ID),
-		Markup: o.Markup, Fund: o.Fund, Series: o.Series, Categories: categoryLines(plan.Categories)}
+	before := termsOf(&a.State.Orders, o)
 	after, err := cmd.applyTo(a, before, o.Unit)
 	if err != nil {
 		return nil, err
@@ -57,7 +54,16 @@ func (cmd EditOrder) Records(a *command.Author) ([]command.Unsigned, error) {
 	if byPickup && after.Repeat {
 		after.Title = datedTitle(a, after.Title, after.ClosesAt, after.Pickup)
 	}
+	return cmd.save(a, o, before, after)
+}
+
+// save returns the records that give o the terms after. Of cmd it reads only which terms were given, and how.
+func (cmd EditOrder) save(
+	a *command.Author, o order.Order, before, after order.EditBody,
+) (_ []command.Unsigned, err error) {
+	plan := a.State.Orders.PlanOf(o.ID)
 	b := order.EditBody{Order: o.ID}
+	noteChange(&b, order.TermBreaks, &b.Breaks, before.Breaks, after.Breaks)
 	noteChange(&b, order.TermMarkup, &b.Markup, before.Markup, after.Markup)
 	if cmd.Markup != nil && !cmd.Once { // an earlier correction may have been for this order alone
 		noteChange(&b, order.TermMarkup, &b.Markup, a.State.Orders.UsualOf(o).Markup, after.Markup)

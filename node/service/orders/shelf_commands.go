@@ -2,12 +2,10 @@ package orders
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
-	"coop/crdt/record"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/order"
 	"coop/crdt/rules/shelf"
@@ -57,23 +55,12 @@ func (cmd StockShelf) Records(a *command.Author) (all []command.Unsigned, err er
 		bodies[last].Lines = append(bodies[last].Lines, line)
 	}
 	for _, b := range bodies {
-		all = append(all, stockRecords(b)...)
+		all = append(all, stockRecords(a, b)...)
 	}
 	if all == nil {
 		return nil, reason.New("shelf/lines", shelf.MaxLines)
 	}
 	return all, nil
-}
-
-// stockRecords splits b into as many records as it needs. Only the first names its source.
-func stockRecords(b shelf.StockBody) (all []command.Unsigned) {
-	for _, run := range splitForBodies(b.Lines, fieldsSize) {
-		for b.Lines = range slices.Chunk(run, shelf.MaxLines) {
-			all = append(all, command.FieldRecord(shelf.KindStock, b)...)
-			b.Source = record.ID{}
-		}
-	}
-	return all
 }
 
 // readItem returns the item as in changes it, and the line that says so.
@@ -190,7 +177,8 @@ func (in ShelfItem) remeasure(a *command.Author, item shelf.Item, exists bool) (
 	return item, nil
 }
 
-// ShelveSurplus puts what nobody received from a settled order on the shelf, at the order's prices.
+// ShelveSurplus puts what nobody received from a settled order on the shelf, at the order's prices. Goods that are
+// there already keep their price.
 type ShelveSurplus struct {
 	Order string `json:"order"`
 }
@@ -202,24 +190,27 @@ func (cmd ShelveSurplus) Records(a *command.Author) ([]command.Unsigned, error) 
 	}
 	b := shelf.StockBody{Unit: o.Unit, Fund: o.Fund, Source: o.ID}
 	for _, sold := range Surplus(a.State, o.ID) {
-		var l shelf.StockLine
-		for _, l = range shelf.SurplusLines(o, sold) {
-			if !usedOtherwise(a.State, l, o.Unit) {
-				break
-			}
-		}
-		b.Lines = append(b.Lines, l)
+		b.Lines = append(b.Lines, surplusLine(a.State, o, sold))
 	}
 	if len(b.Lines) == 0 {
 		return nil, reason.New("shelf/no-surplus", o.ID)
 	}
-	return stockRecords(b), nil
+	return stockRecords(a, b), nil
 }
 
-// usedOtherwise reports whether the code of a line belongs to an item with another name, measure or unit.
-func usedOtherwise(s *coop.State, l shelf.StockLine, unit string) bool {
-	item, taken := s.Shop.Items.Get(shelf.ItemID(l.Code))
-	return taken && (!text.Same(item.Name, l.Name) || item.Per != l.Per || item.Unit != unit)
+// surplusLine returns the line that shelves the surplus of an article. It joins an item only if that has the same name,
+// measure, price and fund, or is sold out. Otherwise it gets another code, so that no goods on the shelf are repriced.
+func surplusLine(s *coop.State, o order.Order, sold order.Sold) (l shelf.StockLine) {
+	for _, l = range shelf.SurplusLines(o, sold) {
+		item, taken := s.Shop.Items.Get(shelf.ItemID(l.Code))
+		isAlike := text.Same(item.Name, l.Name) && item.Per == l.Per && item.Unit == o.Unit
+		l.StockOnly = isAlike && item.Price == l.Price && item.Fund == cmp.Or(o.Fund, s.People.Coop)
+		if !taken || l.StockOnly || (isAlike && item.Quantity <= 0) {
+			return l
+		}
+	}
+	l.StockOnly = true // every code has earlier leftovers, and these join the last at its price
+	return l
 }
 
 // TakeFromShelf books goods that the user takes from the shelf, and pays for them.

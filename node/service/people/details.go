@@ -42,6 +42,10 @@ func PrivateDetailsOf(v *view.View, person record.ID) (p PrivateDetails, err err
 	if !ok {
 		return p, nil
 	}
+	return openDetails(v, doc)
+}
+
+func openDetails(v *view.View, doc record.ID) (p PrivateDetails, err error) {
 	encoded, err := v.Unseal(doc)
 	if err == nil && json.Unmarshal([]byte(encoded), &p) != nil {
 		return PrivateDetails{}, reason.New(seal.Damaged)

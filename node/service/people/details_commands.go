@@ -76,7 +76,8 @@ func eraseDetails(a *command.Author, person record.ID) []command.Unsigned {
 	if _, has := a.State.DetailsOf(person); !has {
 		return nil
 	}
-	return command.FieldRecord(coop.KindDetails, coop.DetailsBody{Person: person})
+	return append(command.FieldRecord(coop.KindDetails, coop.DetailsBody{Person: person}),
+		a.DiscardEdits(coop.KindDetails, person)...)
 }
 
 // ReplaceDetails returns the records that seal p as a person's private details. If p is empty, they erase those.
@@ -96,5 +97,5 @@ func ReplaceDetails(a *command.Author, person record.ID, p PrivateDetails) ([]co
 	to := sealed.Address{Purpose: sealed.Details, About: person, Roles: sealed.DetailsRoles(person)}
 	all, err := a.Seal(to, strings.TrimSpace(encoded.String()))
 	b := coop.DetailsBody{Person: person}
-	return append(all, command.NamingInField(coop.KindDetails, &b, &b.Doc)), err
+	return append(all, command.NamingInField(coop.KindDetails, &b, &b.Doc).WithText(p)), err
 }

@@ -41,14 +41,20 @@ func (cmd SetTax) Records(a *command.Author) (_ []command.Unsigned, err error) {
 	if len(tax.Rates) == 0 && tax.From == 0 {
 		return nil, reason.New("tax/rates", invoice.MaxRates)
 	}
-	if tax.From, err = command.ReadDayOr(cmd.From, tax.From); err == nil && tax.From == 0 {
-		err = reason.New("tax/no-start")
+	if tax.From, err = command.ReadDayOr(cmd.From, tax.From); err != nil {
+		return nil, err
 	}
-	was := a.State.Invoices.Tax()
-	if err == nil && len(was.Rates) > 0 && tax.From > was.From && !slices.Equal(tax.Rates, was.Rates) {
-		err = reason.New("tax/later-start", tax.From.String())
+	return saveTax(a, tax)
+}
+
+func saveTax(a *command.Author, tax invoice.Tax) ([]command.Unsigned, error) {
+	switch was := a.State.Invoices.Tax(); {
+	case tax.From == 0:
+		return nil, reason.New("tax/no-start")
+	case len(was.Rates) > 0 && tax.From > was.From && !slices.Equal(tax.Rates, was.Rates):
+		return nil, reason.New("tax/later-start", tax.From.String())
 	}
-	return command.FieldRecord(invoice.KindTax, tax), err
+	return command.FieldRecord(invoice.KindTax, tax), nil
 }
 
 // RecordTaxReturn records that the tax report for some days was filed, with the corrections that it lists.

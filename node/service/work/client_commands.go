@@ -75,6 +75,27 @@ func (cmd SaveClient) edit(a *command.Author) ([]command.Unsigned, error) {
 	if err := cmd.readRates(a, c, &b); err != nil {
 		return nil, err
 	}
+	all, err := cmd.editTerms(a, c, b)
+	if err != nil {
+		return nil, err
+	}
+	// The details get an act of their own, so that the terms hold even if the details clash with another edit.
+	if was := ClientDetails(a.View, c); cmd.details(was) != was {
+		b := client.EditBody{Client: c.ID, SetDetails: true}
+		all = append(all, withClientDetails(cmd.details(was), client.KindEdit, &b, &b.Details)...)
+		if cmd.details(was) == (client.Details{}) {
+			all = append(all, a.DiscardEdits(client.KindEdit, c.ID)...)
+		}
+	}
+	if len(all) == 0 {
+		return nil, reason.New("client/unchanged")
+	}
+	return all, nil
+}
+
+// editTerms returns the record of b, which has the changes of the rates, with the other terms that cmd changes. There
+// is none if nothing changes.
+func (cmd SaveClient) editTerms(a *command.Author, c client.Client, b client.EditBody) ([]command.Unsigned, error) {
 	if b.SetDays = cmd.Days != nil && int64(*cmd.Days) != c.Days; b.SetDays {
 		b.Days = int64(*cmd.Days)
 	}
@@ -84,14 +105,11 @@ func (cmd SaveClient) edit(a *command.Author) ([]command.Unsigned, error) {
 	if b.SetArchived = cmd.Archived != nil && *cmd.Archived != c.Archived; b.SetArchived {
 		b.Archived = *cmd.Archived
 	}
-	was := ClientDetails(a.View, c)
-	switch b.SetDetails = cmd.details(was) != was; {
+	switch {
 	case b.Archived && hasJobsAhead(a.View, c.ID):
 		return nil, reason.New("client/has-jobs", c.Name)
-	case b.SetDetails:
-		return withClientDetails(cmd.details(was), client.KindEdit, &b, &b.Details), nil
 	case reflect.DeepEqual(b, client.EditBody{Client: c.ID}):
-		return nil, reason.New("client/unchanged")
+		return nil, nil
 	}
 	return command.FieldRecord(client.KindEdit, b), nil
 }
@@ -154,7 +172,7 @@ func withClientDetails(d client.Details, kind string, body any, field *record.ID
 	if d == (client.Details{}) {
 		return command.FieldRecord(kind, body)
 	}
-	return append(command.CreateDocument(client.SchemaName, d.Ops()), command.NamingInField(kind, body, field))
+	return append(command.CreateDocument(client.SchemaName, d.Ops()), command.NamingInField(kind, body, field).WithText(d))
 }
 
 // OfferService makes one of the user's listings the co-op's own offer. Its bookings in the storefront then become jobs,
@@ -189,9 +207,9 @@ func (cmd SetClientNotes) Records(a *command.Author) ([]command.Unsigned, error)
 	c, err := FindClient(a.View, cmd.Client)
 	b := client.NotesBody{Client: c.ID}
 	if err != nil || strings.TrimSpace(cmd.Text) == "" {
-		return command.FieldRecord(client.KindNotes, b), err
+		return append(command.FieldRecord(client.KindNotes, b), a.DiscardEdits(client.KindNotes, c.ID)...), err
 	}
 	readers := sealed.Role{Name: client.ReaderRole, Of: client.ReadersID(c.ID, a.Today())}
 	doc, err := a.Seal(sealed.Address{Purpose: client.ReaderRole, About: c.ID, Roles: []sealed.Role{readers}}, cmd.Text)
-	return append(doc, command.NamingInField(client.KindNotes, &b, &b.Notes)), err
+	return append(doc, command.NamingInField(client.KindNotes, &b, &b.Notes).WithText(cmd.Text)), err
 }

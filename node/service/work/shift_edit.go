@@ -35,8 +35,17 @@ func (cmd EditShift) Records(a *command.Author) ([]command.Unsigned, error) {
 	if err != nil {
 		return nil, err
 	}
+	moves, err := cmd.moves(a)
+	if err != nil {
+		return nil, err
+	}
+	return cmd.withMoves(a, s, moves)
+}
+
+// withMoves returns the record of cmd, given the new times of its dates.
+func (cmd EditShift) withMoves(a *command.Author, s shift.Shift, moves []shift.Move) (_ []command.Unsigned, err error) {
 	details, _ := a.State.Shifts.Details.Get(s.ID)
-	b := shift.EditBody{Shift: s.ID}
+	b := shift.EditBody{Shift: s.ID, Moves: moves}
 	if cmd.Title != nil && text.Line(*cmd.Title) != s.Title {
 		if b.Title = text.Line(*cmd.Title); b.Title == "" {
 			return nil, reason.New("shift/title", shift.MaxTitleLen)
@@ -52,9 +61,6 @@ func (cmd EditShift) Records(a *command.Author) ([]command.Unsigned, error) {
 	}
 	if cmd.Points != nil && *cmd.Points != s.Points {
 		b.SetPoints, b.Points = true, *cmd.Points
-	}
-	if b.Moves, err = cmd.moves(a); err != nil {
-		return nil, err
 	}
 	if err := checkDateOrder(a, s, b.Moves); err != nil {
 		return nil, err

@@ -26,6 +26,7 @@ var Commands = slices.Concat(
 	computerapi.Commands,
 	networkapi.Commands,
 	menuCommands,
+	editCommands,
 )
 
 var catalog = &api.Catalog{Commands: Commands, DoubtsBefore: doubtsBefore, Warn: warn}

@@ -3,7 +3,6 @@ package allapi
 import (
 	"slices"
 
-	"coop/crdt/reason"
 	"coop/crdt/rules/menu"
 	"coop/node/outside"
 	"coop/node/service"
@@ -53,22 +52,12 @@ type (
 	}
 )
 
-var partLabels = map[menu.Part]*reason.Reason{
-	menu.Orders: reason.New("part/orders"), menu.Shop: reason.New("part/shop"), menu.Shifts: reason.New("part/shifts"),
-	menu.Offers: reason.New("part/offers"), menu.Hours: reason.New("part/hours"), menu.Bank: reason.New("part/bank"),
-	menu.Meetings: reason.New("part/meetings"), menu.Rounds: reason.New("part/rounds"),
-	menu.Expenses: reason.New("part/expenses"), menu.Bills: reason.New("part/bills"),
-	menu.Dues: reason.New("part/dues"), menu.Shares: reason.New("part/shares"),
-	menu.Dividends: reason.New("part/dividends"), menu.Books: reason.New("part/books"),
-	menu.Clients: reason.New("part/clients"),
-}
-
 func listParts(pr *api.Presenter, _ api.Nothing) (PartsResponse, error) {
 	people, choice := pr.State.People, pr.State.Menus.Choice()
 	out := PartsResponse{MayChange: menu.MaySet(people, pr.Me)}
 	for _, p := range service.Parts(pr.View) {
 		out.Parts = append(out.Parts, Part{
-			Name: string(p), Label: pr.Localize(partLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),
+			Name: string(p), Label: pr.Localize(service.PartLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),
 			Job: slices.Contains(menu.Jobs(), p),
 		})
 	}

@@ -4,11 +4,12 @@ import (
 	"testing"
 
 	"coop/crdt/rules/menu"
+	"coop/node/service"
 )
 
 func TestEveryPartHasALabel(t *testing.T) {
 	for _, p := range menu.Parts() {
-		if partLabels[p] == nil {
+		if service.PartLabels[p] == nil {
 			t.Errorf("the part %q has no label", p)
 		}
 	}
