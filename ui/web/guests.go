@@ -6,6 +6,7 @@ package web
 var guestPages = []string{
 	// Home
 	"/", "/find", "/news", "/more", "/manage", "/manage/menus", "/help", "/help/{guide}", "/help/{guide}/{article}",
+	"/edits",
 
 	// Listings and deals
 	"/offers", "/offers/new", "/offers/import", "/offers/{id}", "/offers/{id}/edit", "/offers/{id}/history",

@@ -24,7 +24,7 @@ func addCommands(t *cli.Terminal, root *cobra.Command) {
 		deviceCmd(t), phraseCmd(t), keysCmd(t), tellersCmd(t),
 		statusCmd(t), notificationsCmd(t), clockCmd(t), logCmd(t), troubleCmd(t), doctorCmd(t), automergeCmd(t),
 		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), importCmd(t), verifyCmd(t), pastCmd(t), backupCmd(t),
-		homeCmd(t), serviceCmd(t), menuCmd(t),
+		homeCmd(t), serviceCmd(t), menuCmd(t), editsCmd(t),
 	)
 	addPhoneCommands(t, root)
 	addMenuCommands(t, root)

@@ -273,8 +273,12 @@ func saveTaxNumber(r *kit.Request) (string, error) {
 
 func saveTax(r *kit.Request) (string, error) {
 	separators := strings.NewReplacer(", ", " ", ";", " ", "%,", " ", "%", " ")
-	rates := strings.Fields(separators.Replace(cmp.Or(r.Typed("rates"), "0")))
-	cmd := tax.SetTax{Name: r.Typed("name"), From: r.Typed("from"), Rates: rates}
+	cmd := tax.SetTax{Name: r.EditedText("name")}
+	r.EditTogether("rates", "from")
+	if r.Edited("rates") != nil || r.Edited("from") != nil {
+		cmd.From = r.Typed("from")
+		cmd.Rates = strings.Fields(separators.Replace(cmp.Or(r.Typed("rates"), "0")))
+	}
 	return r.SignAndConfirm(cmd, r.Say("Saved. This applies to future invoices."), "")
 }
 

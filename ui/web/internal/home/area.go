@@ -23,7 +23,7 @@ var templates embed.FS
 // Area holds the package's part of the site.
 var Area = &kit.Area{
 	Subjects: []kit.Subject{
-		homeSubject, menuSubject, helpSubject,
+		homeSubject, editsSubject, menuSubject, helpSubject,
 	},
 	Uses:      []*kit.Area{shared.Area, market.Area, orders.Area, decide.Area, books.Area, people.Area, computer.Area},
 	Templates: templates,

@@ -119,16 +119,21 @@ func addFeature(r *kit.Request) (string, error) {
 	return r.SignAndConfirm(cmd, r.Say("The menus are saved for everyone."), path)
 }
 
-// saveParts hides the parts that are not ticked, except the main job.
+// saveParts shows the parts that the user has ticked, and hides those that they have unticked, except the main job.
 func saveParts(r *kit.Request) (string, error) {
-	cmd := service.ChooseParts{Main: r.Typed("main"), Show: r.PostForm["show"]}
+	cmd := service.ChooseParts{Main: r.EditedText("main")}
 	parts, err := kit.Call(r, allapi.PartsRoute, api.Nothing{})
 	if err != nil {
 		return "", err
 	}
 	for _, p := range parts.Parts {
-		if name := p.Name; name != cmd.Main && !slices.Contains(cmd.Show, name) {
-			cmd.Hide = append(cmd.Hide, name)
+		if !r.EditedOption("show", p.Name) {
+			continue
+		}
+		if slices.Contains(r.PostForm["show"], p.Name) {
+			cmd.Show = append(cmd.Show, p.Name)
+		} else if p.Name != r.Typed("main") {
+			cmd.Hide = append(cmd.Hide, p.Name)
 		}
 	}
 	return r.SignAndConfirm(cmd, r.Say("The menus are saved for everyone."), "")

@@ -33,6 +33,12 @@ func (r *Request) EditedOptions(field string) *[]string {
 	return new(append([]string{}, r.PostForm[field]...))
 }
 
+// EditedOption reports whether one of the checkboxes that share a name was checked or unchecked.
+func (r *Request) EditedOption(field, option string) bool {
+	original, known := r.PostForm[originalPrefix+field]
+	return !known || slices.Contains(original, option) != slices.Contains(r.PostForm[field], option)
+}
+
 // EditedCheckbox is like [Request.EditedOptions] for one checkbox.
 func (r *Request) EditedCheckbox(field string) *bool {
 	if r.EditedOptions(field) == nil {
@@ -44,4 +50,22 @@ func (r *Request) EditedCheckbox(field string) *bool {
 // MarkEdited makes all fields count as edited, for a form that starts with suggestions instead of saved values.
 func (r *Request) MarkEdited() {
 	maps.DeleteFunc(r.PostForm, func(name string, _ []string) bool { return strings.HasPrefix(name, originalPrefix) })
+}
+
+// EditTogether makes some fields count as edited if any of them is. They give each other meaning, as a price and its
+// unit do, so the command must get all of them as the form showed them.
+func (r *Request) EditTogether(fields ...string) {
+	if slices.ContainsFunc(fields, r.isEdited) {
+		for _, field := range fields {
+			delete(r.PostForm, originalPrefix+field)
+		}
+	}
+}
+
+// isEdited reports whether the form has an input of any type whose value differs from the one that it started with.
+func (r *Request) isEdited(field string) bool {
+	if len(r.PostForm[field]) == 1 && len(r.PostForm[originalPrefix+field]) == 1 {
+		return r.Edited(field) != nil
+	}
+	return (r.PostForm.Has(field) || r.PostForm.Has(originalPrefix+field)) && r.EditedOptions(field) != nil
 }

@@ -30,7 +30,7 @@ const NamedField = "{0}"
 
 // Mistakes returns the individual errors of a rejected form.
 func (f Frame) Mistakes() (all []api.Localized) {
-	if f.Err == nil {
+	if f.Err == nil || f.clash != nil { // the layout shows a clash
 		return nil
 	}
 	if f.Err.Code == "fields/wrong" && len(f.Err.Args) == 1 {

@@ -119,6 +119,7 @@ func (r *Request) digest(p Route) formDigest {
 	delete(content, TokenField)
 	delete(content, ReviewedField)
 	delete(content, shownField)
+	delete(content, seenField)
 	if public, ok := r.Server.Site.merged.SecretForms[p.Path]; ok { // the other fields could be guessed from the hash
 		maps.DeleteFunc(content, func(name string, _ []string) bool { return name != public })
 	}
@@ -194,11 +195,13 @@ type formToken struct {
 	reviewed  time.Time     // when this page was shown as a review, or zero if it is not one
 	account   accountSwitch // the account on which the forms act
 	shown     string        // see [Page.Shown]
+	seen      int           // see [Request.seenByForms]
 }
 
 // formToken returns the token for the forms of the page that answers this request.
 func (r *Request) formToken() (t formToken) {
 	t.account = r.account
+	t.seen = r.seenByForms()
 	spent := r.Signed || (r.usedToken && (r.Err == nil || r.Err.Code == "once/said-before"))
 	if posted := r.PostForm.Get(TokenField); !spent && len(posted) <= api.MaxOnceLen {
 		t.inherited = posted
@@ -216,6 +219,9 @@ func (f Frame) Once() template.HTML {
 		token = api.NewToken()
 	}
 	fields := hiddenField(TokenField, token) + f.token.account.field()
+	if f.token.seen > 0 {
+		fields += hiddenField(seenField, strconv.Itoa(f.token.seen))
+	}
 	if f.token.shown != "" {
 		fields += hiddenField(shownField, f.token.shown)
 	}

@@ -41,6 +41,8 @@ type Frame struct {
 	token       formToken
 	limits      viewLimits
 	outbox      []outboxItem
+	edits       []allapi.Edit
+	clash       *formClash
 	unused      []string           // see [Site.ListWhen]
 	alone       bool               // see [Frame.DecidesAlone]
 	departing   bool               // see [Frame.HasMenus]
@@ -60,7 +62,7 @@ func (f Frame) Was(field string, before any) any {
 
 // Has reports whether an option is selected: in the posted form if there is one, and otherwise if it equals before.
 func (f Frame) Has(field, value string, before any) bool {
-	if f.Form != nil {
+	if f.Form != nil && !slices.Contains(f.Form[uneditedField], field) {
 		return slices.Contains(f.Form[field], value)
 	}
 	return before == any(value)
@@ -102,7 +104,7 @@ func (r *Request) NewFrame(title string, status allapi.Status) Frame {
 			keys.Value != "off",
 		Theme: r.theme(), Sample: r.Server.Sample, token: r.formToken(), ShowsResult: r.usedToken && r.Err == nil,
 		limits: r.limits, unused: r.unused, alone: r.alone, outbox: r.outbox, departing: r.departing,
-		refused: r.refused,
+		refused: r.refused, edits: r.edits, clash: r.clash,
 	}
 }
 

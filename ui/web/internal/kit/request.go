@@ -46,6 +46,10 @@ type Request struct {
 	alone   bool          // see [Frame.DecidesAlone]
 	outbox  []outboxItem  // see [Request.ReadOutbox]
 
+	records int           // how many the node held when the page was built
+	edits   []allapi.Edit // see [Request.readWaitingEdits]
+	clash   *formClash    // see [Request.checkSeen]
+
 	departing bool               // see [Frame.HasMenus]
 	refused   map[string]refusal // see [Request.checkActions]
 
@@ -73,6 +77,7 @@ func (r *Request) Show(p Route) {
 			r.limits = limitsOf(pr)
 			r.Translator = r.Server.withNouns(translator, pr.Nouns)
 			r.Now = v.Now
+			r.records = v.Coop.History().Len()
 			r.alone = decidesAlone(pr)
 			status, _ = allapi.StatusRoute.Answer(pr, allapi.StatusRequest{})
 			pr, status = r.useAccount(p, pr, status)
@@ -93,6 +98,7 @@ func (r *Request) Show(p Route) {
 				pr.Slow = &slow
 				out, err = p.Show(pr, r)
 				r.refused = r.checkActions(pr, p)
+				pr.Section(func() { r.readWaitingEdits(pr, p) })
 			}
 			if reason.Is(err, CodeLocked) {
 				out, err = showUnlock(pr, r)
@@ -293,6 +299,9 @@ type confirmation struct {
 // away, because the form must be remembered as sent if it was signed.
 func (r *Request) Do(cmd command.Command) (api.CommandResult, error) {
 	if err := r.checkSynced(); err != nil {
+		return api.CommandResult{}, err
+	}
+	if err := r.checkSeen(cmd); err != nil {
 		return api.CommandResult{}, err
 	}
 	made, err := r.Backend.Client.Do(context.WithoutCancel(r.IdempotentContext()), cmd)

@@ -55,6 +55,7 @@ func NewSite(order []string, areas ...*Area) *Site {
 	s.merged = Subject{
 		Items: map[string]ItemPages{}, ErrorFields: ErrorFields{}, StreamedFields: map[string]string{},
 		SecretForms: map[string]string{}, Parts: map[string]menu.Part{}, PartlyForHelpers: map[string][]string{},
+		EditedOn: map[string][]string{},
 	}
 	for _, one := range s.Subjects {
 		s.add(one)
@@ -74,6 +75,7 @@ func (s *Site) add(one Subject) {
 	}
 	maps.Copy(all.Parts, one.Parts)
 	maps.Copy(all.Items, one.Items)
+	maps.Copy(all.EditedOn, one.EditedOn)
 	maps.Copy(all.StreamedFields, one.StreamedFields)
 	maps.Copy(all.SecretForms, one.SecretForms)
 	maps.Copy(all.PartlyForHelpers, one.PartlyForHelpers)

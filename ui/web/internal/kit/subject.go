@@ -29,6 +29,9 @@ type Subject struct {
 	// Items describes the items that have a page here, by the Kind of an [api.Item].
 	Items map[string]ItemPages
 
+	// EditedOn lists the pages that show things which belong to no item, by the name of their [coop/node/edit.Type].
+	EditedOn map[string][]string
+
 	// ErrorFields says which field of a rejected form to mark. Its entries apply to the forms of all subjects.
 	ErrorFields ErrorFields
 

@@ -165,8 +165,10 @@ func saveStock(r *kit.Request) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := market.SetStock{Listing: r.PathValue("id"), Count: count, Mode: r.Typed("mode")}
-	cmd.Loan = new(r.Typed("loan") != "")
+	cmd := market.SetStock{Listing: r.PathValue("id"), Mode: r.EditedText("mode"), Loan: r.EditedCheckbox("loan")}
+	if r.Edited("count") != nil {
+		cmd.Count = count
+	}
 	if taken, ok := parse.Int[int64](r.Typed("taken")); ok {
 		cmd.Taken = &taken
 	}

@@ -56,11 +56,16 @@ func showOrderArticles(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 
 // postedArticle reads the form for an article. Fields that the form does not have stay as they are.
 func postedArticle(r *kit.Request) orders.ArticleCorrection {
-	return orders.ArticleCorrection{Name: r.Edited("name"), Measure: r.Edited("measure"),
-		Category: r.Edited("category"),
-		Note:     r.Edited("note"), Net: r.Edited("net"), Deposit: r.Edited("deposit"), Tax: r.Edited("tax"),
-		Case: r.Edited("case"), Step: r.Edited("step"), Weighed: new(r.Typed("per") == "kg"),
-		WithTax: r.Typed("with-tax") != ""}
+	r.EditTogether("per", "net", "with-tax", "tax", "measure", "deposit", "case", "step")
+	c := orders.ArticleCorrection{
+		Name: r.Edited("name"), Measure: r.Edited("measure"), Category: r.Edited("category"), Note: r.Edited("note"),
+		Net: r.Edited("net"), Deposit: r.Edited("deposit"), Tax: r.Edited("tax"), Case: r.Edited("case"),
+		Step: r.Edited("step"), WithTax: r.Typed("with-tax") != "",
+	}
+	if per := r.Edited("per"); per != nil {
+		c.Weighed = new(*per == "kg")
+	}
+	return c
 }
 
 func amendmentOf(r *kit.Request, c orders.ArticleCorrection) orders.AmendOrder {
@@ -68,6 +73,7 @@ func amendmentOf(r *kit.Request, c orders.ArticleCorrection) orders.AmendOrder {
 }
 
 func addOrderArticle(r *kit.Request) (string, error) {
+	r.MarkEdited()
 	c := postedArticle(r)
 	if c.Code, c.New, c.Arrived = r.Typed("code"), true, r.Typed("arrived"); c.Arrived != "" {
 		return addToDelivery(r, c)

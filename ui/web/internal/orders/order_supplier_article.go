@@ -52,6 +52,7 @@ func showCatalogueArticle(pr *api.Presenter, r *kit.Request) (out kit.Page, err 
 // saveCatalogueArticle saves only the fields that the user has changed, so that an old form undoes no newer edit.
 func saveCatalogueArticle(r *kit.Request) (string, error) {
 	supplier, article := r.PathValue("id"), r.Query("article")
+	r.EditTogether("price", "with-tax", "weighed", "measure", "tax")
 	f := orders.CatalogueFields{Code: r.Edited("code"), Name: r.Edited("name"), Measure: r.Edited("measure"),
 		Category: r.Edited("category"), Note: r.Edited("note"), Price: r.Edited("price"), Deposit: r.Edited("deposit"),
 		Tax: r.Edited("tax"), Case: r.Edited("case"), Step: r.Edited("step"), Weighed: r.EditedCheckbox("weighed")}

@@ -32,6 +32,16 @@ func supplierEmail(pr *api.Presenter, o ordersapi.Order) (address string) {
 
 func saveSupplierNote(r *kit.Request) (string, error) {
 	cmd := orders.SetSupplierNote{Supplier: r.PathValue("id"), Note: r.Typed("note"), Email: r.Edited("email")}
+	err := r.ReadView(func(pr *api.Presenter) error {
+		supplier, err := orders.FindSupplier(pr.View, cmd.Supplier)
+		if r.Edited("note") == nil { // the command cannot leave it out
+			_, cmd.Note = orders.SupplierNote(pr.State, supplier.ID)
+		}
+		return err
+	})
+	if err != nil {
+		return "", err
+	}
 	next, err := r.Sign(cmd)
 	return next, kit.IgnoreUnchanged(err)
 }

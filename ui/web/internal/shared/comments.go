@@ -3,6 +3,7 @@ package shared
 import (
 	"maps"
 
+	"coop/crdt/record"
 	"coop/node/service/market"
 	"coop/ui/api/marketapi"
 	"coop/ui/web/internal/kit"
@@ -24,6 +25,10 @@ func postComment(r *kit.Request) (string, error) {
 
 func editComment(r *kit.Request) (string, error) {
 	id := r.Typed("id")
+	comment, _ := record.ParseID(id) // the command says what is wrong with any other
+	if err := r.CheckDocumentSeen(comment); err != nil {
+		return "", err
+	}
 	_, err := r.Do(market.EditComment{ID: id, Text: r.Typed("new")})
 	return "#c-" + id, err
 }
