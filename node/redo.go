@@ -64,7 +64,8 @@ func (n *Node) redoEdits() {
 		var err error
 		n.panics(func() { records, err = service.NewAuthor(n.view()).GatedRecords(redo) })
 		if err == nil && len(records) > 0 {
-			_, err = n.execute(command.Upkeep(func(*command.Author) ([]command.Unsigned, error) { return records, nil }))
+			prepared := func(*command.Author) ([]command.Unsigned, error) { return records, nil }
+			_, err = n.execute(command.Upkeep(prepared))
 		}
 		if err != nil {
 			n.cfg.Log.Debug("an edit cannot be made again", "error", err)

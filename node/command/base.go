@@ -19,16 +19,16 @@ type Edits interface {
 // DiscardEdits returns the records that must follow the erasure of an item's text, so that the texts of its rejected
 // edits are erased too.
 func (a *Author) DiscardEdits(kind string, item record.ID) []Unsigned {
-	if a.Edits == nil {
+	if a.EditTypes == nil {
 		return nil
 	}
-	return a.Edits.Discard(a.View, kind, item)
+	return a.EditTypes.Discard(a.View, kind, item)
 }
 
 // withBase returns s with a base if it replaces a value, so that it cannot overwrite an edit that the user has not
 // seen. before is the state after the command's earlier records.
 func (a *Author) withBase(before *coop.Acts, s Unsigned) Unsigned {
-	if a.Edits == nil || !before.People.Has(member.EditBases) {
+	if a.EditTypes == nil || !before.People.Has(member.EditBases) {
 		return s
 	}
 	act, helped := coop.Unwrap(&record.Record{Kind: s.Kind, Body: s.Body})
@@ -43,7 +43,7 @@ func (a *Author) withBase(before *coop.Acts, s Unsigned) Unsigned {
 	based := s
 	based.Kind = act.Kind
 	based.Body = act.Body
-	changes, needed := a.Edits.Changes(a.View, before, owner, based)
+	changes, needed := a.EditTypes.Changes(a.View, before, owner, based)
 	if !needed {
 		return s
 	}

@@ -27,11 +27,11 @@ type Command interface {
 type Author struct {
 	*view.View
 	// the kinds of effect that a proposal may have; only a command that reads one needs them
-	Effects Effects
-	Edits   Edits                 // or nil, for an author whose acts cannot meet a concurrent edit
-	Key     *record.Private       // this device's signing key
-	Words   string                // the recovery phrase, or "" if it is not stored here
-	Held    func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
+	Effects   Effects
+	EditTypes Edits                 // or nil, for an author whose acts cannot meet a concurrent edit
+	Key       *record.Private       // this device's signing key
+	Words     string                // the recovery phrase, or "" if it is not stored here
+	Held      func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
 }
 
 // Permitted returns the records of cmd if the rules allow each in turn, so that a

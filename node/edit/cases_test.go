@@ -34,7 +34,7 @@ type editCase struct {
 	asks   bool                                 // whether Coop asks even if the parts differ
 	masked bool                                 // whether its acts state only what they change
 	erases bool                                 // whether an edit erases the text before it
-	linked [2]string                            // two parts of which one gives the other its meaning
+	linked []string                             // pairs of parts of which one gives the other its meaning
 	once   bool                                 // whether each pair of edits needs a new thing
 	create func(w *editWorld) record.ID         // makes the thing, if the co-op lacks it
 	show   func(v *view.View, id record.ID) any // returns the present value, for printing with %+v
@@ -130,14 +130,22 @@ type cmd = command.Command
 
 var editCases = map[string]editCase{
 	"prices": {
-		create: addClient, linked: [2]string{"Tax", "Prices"},
+		linked: []string{"Tax Prices", "Inclusive Prices"},
+		create: func(w *editWorld) record.ID {
+			w.ana.Does(tax.SetTax{Rates: []string{"19", "7", "5"}, From: "2020-01-01"})
+			return addClient(w)
+		},
 		show: func(v *view.View, id record.ID) any { t, _ := v.State.Invoices.Terms.Get(id); return t },
 		parts: map[string]partEdit{
 			"Service":   typing(func(id string, s *string) cmd { return billing.SetBillingTerms{Client: id, Service: s} }),
 			"Exemption": typing(func(id string, s *string) cmd { return billing.SetBillingTerms{Client: id, Exemption: s} }),
-			"Tax": toggling("Inclusive", func(id string, on *bool) cmd {
-				return billing.SetBillingTerms{Client: id, Inclusive: on, Tax: new("")}
+			"Inclusive": toggling("Inclusive", func(id string, on *bool) cmd {
+				return billing.SetBillingTerms{Client: id, Inclusive: on}
 			}),
+			"Tax": func(e editing) (cmd, string) {
+				want := otherThan(e, "Tax:tax.5 ", "Tax:tax.7 ", "Tax:tax.19 ")
+				return billing.SetBillingTerms{Client: e.id, Tax: new(strings.Trim(want, "Tax:t. "))}, want
+			},
 			"Prices/fee": func(e editing) (cmd, string) {
 				return billing.SetClientPrice{Client: e.id, Text: "Fee", Amount: e.price(), Per: "month"}, "Amount:" + e.cents()
 			},

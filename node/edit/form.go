@@ -40,7 +40,8 @@ func (all Types) Clashes(v *view.View, records []command.Unsigned, seen int) (cl
 	for _, s := range records {
 		r, helped := coop.Unwrap(&record.Record{Kind: s.Kind, Body: s.Body})
 		kinds[r.Kind] = true
-		for _, c := range all.changesOf(v, Act{Kind: r.Kind, Body: r.Body, Owner: cmp.Or(helped, v.Me.ID), Text: s.Text}) {
+		act := Act{Kind: r.Kind, Body: r.Body, Owner: cmp.Or(helped, v.Me.ID), Text: s.Text}
+		for _, c := range all.changesOf(v, act) {
 			if !c.Removes && c.of.Versions == nil {
 				c.parts = c.partsAgainst(c.of.Stored(v, &v.State.Acts, c.Key))
 				mine[c.thing()] = c

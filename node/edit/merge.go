@@ -68,8 +68,8 @@ func (c change) compare(v *view.View) outcome {
 // isReplaced reports whether the key of c has come to mean another thing. Only the parts that c leaves alone show what
 // its author saw.
 func (c change) isReplaced(v *view.View, present any) bool {
-	changed := c.names()
-	untouched := slices.DeleteFunc(c.partNames(c.Value), func(name string) bool { return slices.Contains(changed, name) })
+	isChanged := func(name string) bool { return slices.Contains(c.names(), name) }
+	untouched := slices.DeleteFunc(c.partNames(c.Value), isChanged)
 	return c.of.Replaced(v, c.Key, c.combine(c.Value, present, untouched), present)
 }
 
@@ -128,14 +128,14 @@ func (all Types) dropSuperseded(v *view.View, s signed, outcomes []outcome) {
 			o := &outcomes[i]
 			names, touched := later.parts[o.thing()]
 			isChanged := func(name string) bool {
-				return slices.Contains(names, name) || slices.Contains(names, whole) ||
-					(touched && tookOver && name == whole)
+				isRedone := name == whole && touched && later.redoes == s.id
+				return isRedone || slices.Contains(names, name) || slices.Contains(names, whole)
 			}
 			o.clashes = slices.DeleteFunc(o.clashes, isChanged)
 			if tookOver {
 				o.merges = slices.DeleteFunc(o.merges, isChanged)
 			}
-			if isChanged(whole) {
+			if touched && tookOver && reason.Is(o.err, "edit/text-gone") { // they have typed it again
 				o.err = nil
 			}
 		}

@@ -13,7 +13,7 @@ import (
 	"coop/node/view"
 )
 
-// Open is an edit that has not taken effect, and about which the user can decide. It holds no values, so it can be kept.
+// Open is an edit that has not taken effect, and about which the user can decide. It holds no private text.
 type Open struct {
 	ID    record.ID // its record
 	By    record.ID // who signed it
@@ -115,8 +115,8 @@ const (
 	authorsTurn = view.Day
 )
 
-// Subject returns the subject that has the tasks about edits.
-func (all Types) Subject() view.Subject {
+// TaskSources returns the kinds of tasks about edits.
+func (all Types) TaskSources() []view.TaskSource {
 	tasks := func(own bool) func(*view.View) view.TaskList {
 		return func(v *view.View) (list view.TaskList) {
 			for _, o := range all.Open(v) {
@@ -128,9 +128,7 @@ func (all Types) Subject() view.Subject {
 			return list
 		}
 	}
-	return view.Subject{Tasks: []view.TaskSource{
-		{Kind: TaskEdit, Find: tasks(true)}, {Kind: TaskEditWaiting, Find: tasks(false)},
-	}}
+	return []view.TaskSource{{Kind: TaskEdit, Find: tasks(true)}, {Kind: TaskEditWaiting, Find: tasks(false)}}
 }
 
 // Says describes an open edit to the user in one sentence.

@@ -156,7 +156,7 @@ func (p *pairTest) pairs(try func(first, second string, clash bool)) {
 			p.sync()
 			field := func(part string) string { name, _, _ := strings.Cut(part, "/"); return name }
 			fields := [2]string{field(first), field(second)}
-			isLinked := fields == p.linked || fields == [2]string{p.linked[1], p.linked[0]}
+			isLinked := slices.Contains(p.linked, fields[0]+" "+fields[1]) || slices.Contains(p.linked, fields[1]+" "+fields[0])
 			try(first, second, first == second || isLinked || fields == [2]string{"Net", "Net"})
 			if p.Failed() {
 				p.Fatalf("after edits of %s and %s", first, second)
@@ -247,6 +247,7 @@ func forEachEditType(t *testing.T, run func(t *testing.T, name string)) {
 
 // TestEditsMadeApartHoldOrAsk changes each ordered pair of parts, so each pair meets in both orders of the log.
 func TestEditsMadeApartHoldOrAsk(t *testing.T) {
+	tier.Long(t)
 	forEachEditType(t, func(t *testing.T, name string) {
 		p := newPairTest(t, 0, name)
 		p.pairs(p.editApart)

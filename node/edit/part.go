@@ -94,10 +94,11 @@ func (t *Any) hash(value any, exists bool, name string) []byte {
 		for _, p := range t.of.Parts {
 			all = append(all, t.contents(value, p.Fields[0]))
 		}
-	case p.With != "":
-		all = []any{t.contents(value, name), t.contents(value, p.With)}
 	default:
 		all = t.contents(value, name)
+		for _, other := range p.With {
+			all = append(all, t.contents(value, other))
+		}
 	}
 	sum := sha256.Sum256(record.Marshal(all))
 	return sum[:partHashLen]
@@ -138,10 +139,9 @@ func combineEntries(field string, edited, present reflect.Value, names []string)
 	return out
 }
 
-// overlap reports whether changes of two parts clash: they are the same, or one gives the other its meaning.
+// overlap reports whether a change of the part a clashes with one of b, which may give it its meaning.
 func (t *Any) overlap(a, b string) bool {
-	first, _, _ := t.part(a)
-	second, _, _ := t.part(b)
-	dependsOn := func(p, other Part[any]) bool { return len(other.Fields) > 0 && p.With == other.Fields[0] }
-	return a == b || a == whole || b == whole || dependsOn(first, second) || dependsOn(second, first)
+	p, _, _ := t.part(a)
+	other, _, _ := strings.Cut(b, "/")
+	return a == b || a == whole || b == whole || slices.Contains(p.With, other)
 }

@@ -58,7 +58,7 @@ func editAtRandom(t *testing.T, random *rand.Rand) {
 		case step < 12:
 			p := things[random.IntN(len(things))]
 			parts := slices.DeleteFunc(slices.Sorted(maps.Keys(p.parts)), func(part string) bool {
-				return slices.Contains([]string{"Letter", "Tax", "Code", "Net/size", "Start"}, part) // their values can repeat, or share a part
+				return slices.Contains([]string{"Letter", "Tax", "Inclusive", "Code", "Net/size", "Start"}, part) // their values can repeat, or share a part
 			})
 			at := place{p, parts[random.IntN(len(parts))]}
 			// A device that has no connection cannot learn of another edit between the check and its own.

@@ -56,7 +56,7 @@ func (s signed) unsettled(v *view.View) []change {
 	return changes
 }
 
-// rejectedRefs returns the rejected acts that may be edits and that their authors have not settled, in order of arrival.
+// rejectedRefs returns the rejected acts that may be edits and that their authors have not settled, oldest first.
 func (all Types) rejectedRefs(v *view.View) (refs []history.Ref) {
 	problems, h := v.State.Acts.Problems, v.Coop.History()
 	byDevice := view.Derive(v, "rejected edits", problems.Identity(), func() map[record.Key][]history.Ref {

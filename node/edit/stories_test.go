@@ -3,6 +3,7 @@ package edit_test
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -231,6 +232,19 @@ func TestRemovedOrReplacedThingsAreNotEditedUnasked(t *testing.T) {
 	}
 }
 
+func TestNameCorrectedInAnOrderIsTheSameProduct(t *testing.T) {
+	w := newMill(t).editWorld
+	id := openOrder(w)
+	w.apart(w.cleo, func() {
+		w.ana.Does(amend(id.String(), orders.ArticleCorrection{Name: new("Granola")}))
+		w.cleo.Does(amend(id.String(), orders.ArticleCorrection{Net: new("2.40")}))
+	})
+	lot := nodetest.Ask(w.ana, func(v *view.View) any { return showLot(v, id) }).([]order.Lot)[0]
+	if lot.Net != 240 || lot.Name != "Granola" {
+		t.Errorf("the order has %+v", lot.Article)
+	}
+}
+
 func TestRemovalTellsTheAuthorOfAnEarlierEdit(t *testing.T) {
 	m := newMill(t)
 	m.apart(m.cleo, func() {
@@ -255,6 +269,7 @@ func TestTwoAdditionsAreNeverBlended(t *testing.T) {
 	if a := m.article("a1"); a.Name != "Oil" || a.Note != "" || a.Category != "" {
 		t.Errorf("the article is %+v", a)
 	}
+	m.cleo.Does(orders.EditCatalogueArticle{Supplier: m.supplier.String(), Article: "a1", Price: new("2")}) // of the oil
 	m.cleo.Does(applying(m.wantOpen(m.cleo, 2)[0]))
 	m.sync()
 	if a := m.article("a1"); a.Name != "Rice" || a.Note != "brown" || a.Category != "Grain" {
@@ -273,6 +288,25 @@ func TestGoodsHoldWhenThePriceOfTheirItemClashes(t *testing.T) {
 		t.Errorf("the item is %+v", item)
 	}
 	w.wantOpen(w.cleo, 1)
+}
+
+func TestLeftoversNeverRepriceTheShelf(t *testing.T) {
+	w := newMill(t).editWorld
+	w.ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Code: "muesli", Name: "Muesli", Price: "19 euro", Add: "4"}}})
+	for range 2 {
+		id := closeOrder(w).String()
+		w.ana.Does(orders.SetOrderCases{Order: id, Cases: []orders.ArticleCases{{Code: "muesli", Cases: "4"}}})
+		w.ana.Does(orders.DeliverOrder{Order: id})
+		w.ana.Does(orders.SettleOrder{Order: id})
+		w.ana.Does(orders.ShelveSurplus{Order: id})
+	}
+	stockByPrice := map[int64]int64{}
+	for _, item := range w.ana.See().State.Shop.Items.All() {
+		stockByPrice[item.Price] = item.Quantity
+	}
+	if want := (map[int64]int64{1900: 4, 250: 6}); !maps.Equal(stockByPrice, want) {
+		t.Errorf("the shelf has, by price, %v, want %v", stockByPrice, want)
+	}
 }
 
 func TestSaleMakesNoEditOfStockStale(t *testing.T) {

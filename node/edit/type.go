@@ -77,9 +77,9 @@ type Part[T any] struct {
 	// care. If that is a map with string keys, it must be the only one, and each entry is a part of its own.
 	Fields []string
 
-	// With is the first field of another part that gives this one its meaning, or "". A change of this part clashes
-	// with a change of that one.
-	With string
+	// With has the first fields of other parts that give this one its meaning. A change of this part clashes with a
+	// change of those.
+	With []string
 
 	Label *reason.Reason // or nil for a map, which has LabelOf
 

@@ -40,7 +40,7 @@ func TestAccumulateReadsEachRecordOnce(t *testing.T) {
 	}
 	_, ana, _ := nodetest.Willow(t, true)
 	for i, name := range []string{"Tea", "Oats", "Rice"} {
-		ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Name: name, Price: "1", Add: "6"}}})
+		ana.Does(orders.StockShelf{Items: []orders.ShelfItem{{Name: name, Price: "1"}}})
 		for range 2 {
 			if got, want := countStockRecords(ana), i+1; got != want || reads != want {
 				t.Errorf("got %d records after %d reads, want %d of each", got, reads, want)

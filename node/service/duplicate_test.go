@@ -222,7 +222,7 @@ func TestContradictoryStockChangesAreATask(t *testing.T) {
 		return orders.StockShelf{Items: []orders.ShelfItem{item}}
 	}
 	for _, pair := range [][2]orders.ShelfItem{
-		{{Price: "3"}, {Price: "4"}}, {{Counted: "12"}, {Counted: "18"}}, {{Add: "48"}, {Remove: true}},
+		{{Counted: "12"}, {Counted: "18"}}, {{Add: "48"}, {Remove: true}},
 	} {
 		ana.Does(soap(orders.ShelfItem{Price: "2", Counted: "20"}))
 		wantTaskCount(t, ana, computer.TaskEnteredApart, 0)

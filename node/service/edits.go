@@ -12,6 +12,7 @@ import (
 	"coop/node/service/sales"
 	"coop/node/service/tax"
 	"coop/node/service/work"
+	"coop/node/view"
 )
 
 // Edits lists the things that people edit, so that edits made apart merge. The order of the types that share a kind of
@@ -23,6 +24,8 @@ var Edits = edit.Types{
 	orders.TermsEdits, orders.CaseEdits, orders.ArrivalEdits,
 	work.ClientDetailsEdits, work.ClientTermsEdits, work.ClientNotesEdits, work.ShiftEdits, work.JobTitleEdits,
 }
+
+var editSubject = view.Subject{Tasks: Edits.TaskSources()}
 
 // ApplyEdit uses the values of an edit that has not taken effect, in place of the present ones.
 type ApplyEdit struct {

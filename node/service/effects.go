@@ -53,7 +53,7 @@ var AllEffects = byGroup(slices.Concat(
 
 // NewAuthor returns the user of a view as an author who has no keys, which is enough to preview a command.
 func NewAuthor(v *view.View) *command.Author {
-	return &command.Author{View: v, Effects: AllEffects, Edits: Edits}
+	return &command.Author{View: v, Effects: AllEffects, EditTypes: Edits}
 }
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.

@@ -45,7 +45,7 @@ var menuEdits = edit.Declare(edit.Type[menuChoice]{
 		}, "Main"),
 		{
 			Fields:  []string{"Used"},
-			LabelOf: func(_ *view.View, _ menuChoice, part string) *reason.Reason { return PartLabels[menu.Part(part)] },
+			LabelOf: func(_ *view.View, _ menuChoice, p string) *reason.Reason { return PartLabels[menu.Part(p)] },
 			Show: func(_ *view.View, _ edit.Key, c menuChoice, part string) []*reason.Reason {
 				return edit.YesOrNo(c.Used[part])
 			},

@@ -22,7 +22,7 @@ import (
 func TestSubjectsDeclareKinds(t *testing.T) {
 	var source string
 	files, _ := filepath.Glob("*/*.go")
-	for _, file := range append(files, "menu.go") {
+	for _, file := range append(files, "menu.go", "edits.go") {
 		b, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)

@@ -24,7 +24,7 @@ import (
 // notifications that one record causes.
 var Subjects = []view.Subject{
 	computer.RecoverySubject,
-	Edits.Subject(),
+	editSubject,
 	decide.ProposalSubject,
 	payments.PaymentSubject,
 	people.AdmissionSubject,

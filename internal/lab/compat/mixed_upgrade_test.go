@@ -31,12 +31,11 @@ func TestCoopAdoptsNewRulesBesideLastRelease(t *testing.T) {
 	l.up("ana")
 	l.join("gus", l.do("ana", "invite", "--guest", "--quiet"), "Gus")
 	l.approve("bo", "Bo")
-	l.approve("cy", "Cy")
-	l.do("bo", "vote", l.field("proposals.0.id", "bo", "proposal", "list", "--status", "open"), "yes")
-	l.settle()
+	l.approve("cy", "Cy", "bo")
 	l.payAndAccept("bo", "cy", "Cy")
 	l.payAndAccept("cy", "bo", "Bo")
 	l.wantStandings("ana")
+	l.overwriteAndPutBack()
 
 	upgrade := l.propose("ana", "Upgrade", "rules:"+latest)
 	l.settle()
@@ -65,13 +64,40 @@ func (l *lab) wantStandings(home string) {
 	}
 }
 
-// approve has a newcomer ask to join and Ana approve, under rules that let them in before any vote.
-func (l *lab) approve(home, name string) {
+// overwriteAndPutBack has Bo's program overwrite an edit that it has not seen. Ana's tells her, and both go on agreeing
+// after she has put it back.
+func (l *lab) overwriteAndPutBack() {
+	l.t.Helper()
+	role := l.propose("ana", "Treasurer", "office:Bo,treasurer")
+	l.settle()
+	l.do("ana", "vote", role, "yes")
+	l.do("cy", "vote", role, "yes")
+	l.do("ana", "tax", "set", "19", "--from", "2020-01-01")
+	l.settle()
+	l.down("bo")
+	l.do("ana", "tax", "set", "20")
+	l.settle()
+	l.do("bo", "tax", "set", "--name", "MwSt")
+	l.up("bo")
+	l.settle()
+	l.do("ana", "edits", "apply", l.field("edits.0.id", "ana", "edits", "list"))
+	l.settle()
+	if setup := l.do("bo", "billing", "setup", "--json"); !strings.Contains(setup, `"20"`) || !strings.Contains(setup, "MwSt") {
+		l.t.Errorf("Bo lacks one of the changes: %s", setup)
+	}
+}
+
+// approve has a newcomer ask to join and Ana approve, and the other voters vote yes.
+func (l *lab) approve(home, name string, voters ...string) {
 	l.t.Helper()
 	code := l.do("ana", "invite", "--quiet")
 	l.try(home, append([]string{"join", code, "--as", name, "--wait", "0s"}, loopback...)...)
 	l.up(home)
 	l.await(name+" is approved", func() bool { return l.try("ana", "member", "approve", name).Status == 0 })
+	for _, voter := range voters {
+		admission := l.field("proposals.0.id", "ana", "proposal", "list", "--status", "open")
+		l.await(voter+" votes", func() bool { return l.try(voter, "vote", admission, "yes").Status == 0 })
+	}
 	l.settle()
 }
 

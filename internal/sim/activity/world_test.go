@@ -165,6 +165,9 @@ func (w *world) deliver(r *record.Record) bool {
 func (w *world) write(device record.Key, seen *coop.State, kind string, body []byte) record.ID {
 	last := seen.Records == len(w.stored) && len(seen.Heads) <= record.MaxParents // whether it sorts after all others
 	kind, body = seen.Bind(kind, body)
+	if seen.People.Has(member.EditBases) && coop.TakesBase(kind) && w.IntN(4) > 0 {
+		body = seen.WithBase(kind, body, seen.People.Slots(device).Member, nil)(body)
+	}
 	if w.omits != nil && w.omits(kind, body) {
 		return record.ID{}
 	}

@@ -63,9 +63,10 @@ var TermsEdits = edit.Declare(edit.Type[clientTerms]{
 	Name: "prices", Kind: invoice.KindTerms,
 	Parts: []edit.Part[clientTerms]{
 		edit.Plain[clientTerms]("Service", reason.New("edit/part-service")),
-		{Fields: []string{"Tax", "Inclusive"}, With: "Prices", Label: reason.New("edit/part-tax"), Show: showClientTax},
+		{Fields: []string{"Tax"}, With: []string{"Prices"}, Label: reason.New("edit/part-tax"), Show: showClientTax},
+		{Fields: []string{"Inclusive"}, With: []string{"Prices"}, Label: reason.New("edit/part-inclusive")},
 		edit.Plain[clientTerms]("Exemption", reason.New("edit/part-exemption")),
-		{Fields: []string{"Prices"}, With: "Tax", Show: showPrices,
+		{Fields: []string{"Prices"}, With: []string{"Tax", "Inclusive"}, Show: showPrices,
 			LabelOf: func(_ *view.View, t clientTerms, key string) *reason.Reason {
 				return edit.Value(t.Prices[key][0].Text)[0]
 			}},

@@ -54,7 +54,8 @@ var NoticeEdits = edit.Declare(edit.Type[notice]{
 	},
 	Initial: func(v *view.View, key edit.Key) (notice, bool) {
 		b, ok := callOf(v, key.In)
-		return noticeIn(meeting.MoveBody{Title: b.Title, Version: b.Version, Start: b.Start, End: b.End, Place: b.Place}), ok
+		first := meeting.MoveBody{Title: b.Title, Version: b.Version, Start: b.Start, End: b.End, Place: b.Place}
+		return noticeIn(first), ok
 	},
 	Save: func(_ *command.Author, all []edit.Merged[notice]) ([]command.Unsigned, error) {
 		n := all[0].Value

@@ -25,9 +25,7 @@ var StockEdits = edit.Declare(edit.Type[deal.StockBody]{
 			}
 			return edit.Value(unsold(v, b))
 		}, "Count"),
-		edit.Shown(reason.New("edit/part-stock-mode"), func(_ *view.View, _ edit.Key, b deal.StockBody) []*reason.Reason {
-			return []*reason.Reason{reason.New("edit/value", stockModeLabels[min(b.Mode, deal.Unlimited)])}
-		}, "Mode"),
+		edit.Shown(reason.New("edit/part-stock-mode"), showStockMode, "Mode"),
 		edit.Shown(reason.New("edit/part-price"), func(_ *view.View, _ edit.Key, b deal.StockBody) []*reason.Reason {
 			if b.Unit == "" {
 				return nil
@@ -76,4 +74,8 @@ var StockEdits = edit.Declare(edit.Type[deal.StockBody]{
 func unsold(v *view.View, b deal.StockBody) int64 {
 	taken, _ := v.State.Deals.Taken.Get(b.Listing)
 	return max(0, b.Count-taken)
+}
+
+func showStockMode(_ *view.View, _ edit.Key, b deal.StockBody) []*reason.Reason {
+	return []*reason.Reason{stockModeLabels[min(b.Mode, deal.Unlimited)]}
 }

@@ -50,7 +50,8 @@ var CaseEdits = edit.Declare(edit.Type[order.CaseCount]{
 	Writes: func(_ *view.View, act edit.Act) (all []edit.Write[order.CaseCount]) {
 		b := edit.BodyOf[order.CasesBody](act)
 		for _, c := range b.Cases {
-			all = append(all, edit.Write[order.CaseCount]{Key: editKeyOf(b.Order, c.Code), Value: c, Only: []string{"Cases"}})
+			key := editKeyOf(b.Order, c.Code)
+			all = append(all, edit.Write[order.CaseCount]{Key: key, Value: c, Only: []string{"Cases"}})
 		}
 		return all
 	},
@@ -76,10 +77,7 @@ var CaseEdits = edit.Declare(edit.Type[order.CaseCount]{
 var ArrivalEdits = edit.Declare(edit.Type[order.Arrival]{
 	Name: "delivery", Kind: order.KindDeliver, Unbased: true,
 	Parts: []edit.Part[order.Arrival]{
-		edit.Shown(reason.New("edit/part-delivered"), func(v *view.View, key edit.Key, x order.Arrival) []*reason.Reason {
-			lot, _ := lotAt(v, &v.State.Acts, key)
-			return []*reason.Reason{describeQuantity(x.Quantity, lot.Per)}
-		}, "Quantity"),
+		edit.Shown(reason.New("edit/part-delivered"), showDelivered, "Quantity"),
 		edit.Shown(reason.New("edit/part-price"), func(v *view.View, key edit.Key, x order.Arrival) []*reason.Reason {
 			lot, _ := lotAt(v, &v.State.Acts, key)
 			price := reason.Amount{N: x.Net, Unit: orderAt(&v.State.Acts, key.In).Unit}
@@ -114,3 +112,8 @@ var ArrivalEdits = edit.Declare(edit.Type[order.Arrival]{
 	MayEdit: mayCorrect(order.Delivered),
 	Title:   func(v *view.View, key edit.Key, _ order.Arrival) *reason.Reason { return lotTitle(v, key) },
 })
+
+func showDelivered(v *view.View, key edit.Key, x order.Arrival) []*reason.Reason {
+	lot, _ := lotAt(v, &v.State.Acts, key)
+	return []*reason.Reason{describeQuantity(x.Quantity, lot.Per)}
+}

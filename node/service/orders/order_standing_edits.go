@@ -57,7 +57,8 @@ type standingOrder struct {
 }
 
 func standingIn(b order.StandingBody) standingOrder {
-	return standingOrder{b.Series, b.Unit, b.Lines, b.Names, b.Terms.Packs, b.Terms.Supplier, b.Terms.MaxTotal, b.Terms.Orders}
+	t := b.Terms
+	return standingOrder{b.Series, b.Unit, b.Lines, b.Names, t.Packs, t.Supplier, t.MaxTotal, t.Orders}
 }
 
 func standingOwner(key edit.Key) record.ID { return record.ID([]byte(key.Name)) }

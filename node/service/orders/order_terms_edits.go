@@ -62,8 +62,8 @@ func termsOf(s *order.State, o order.Order) order.EditBody {
 		breaks = append(breaks, b.String())
 	}
 	return order.EditBody{
-		Title: o.Title, Note: o.Note, ClosesAt: o.ClosesAt, Pickup: plan.Pickup, Minimum: o.Minimum, Repeat: plan.Repeat,
-		Schedule: s.ScheduleOf(o.ID), Markup: o.Markup, Fund: o.Fund, Series: o.Series,
+		Title: o.Title, Note: o.Note, ClosesAt: o.ClosesAt, Pickup: plan.Pickup, Minimum: o.Minimum,
+		Repeat: plan.Repeat, Schedule: s.ScheduleOf(o.ID), Markup: o.Markup, Fund: o.Fund, Series: o.Series,
 		Categories: categoryLines(plan.Categories), Breaks: strings.Join(breaks, " "),
 	}
 }

@@ -41,7 +41,8 @@ var ShelfEdits = edit.Declare(edit.Type[editedItem]{
 		for _, l := range b.Lines {
 			item := editedItem{l.Code, l.Name, l.Price, b.Unit, l.Per, cmp.Or(b.Fund, v.State.People.Coop), l.Change}
 			if l.Edits() || l.Remove {
-				all = append(all, edit.Write[editedItem]{Key: editKeyOf(record.ID{}, l.Code), Value: item, Removes: l.Remove})
+				key := editKeyOf(record.ID{}, l.Code)
+				all = append(all, edit.Write[editedItem]{Key: key, Value: item, Removes: l.Remove})
 			}
 		}
 		return all
@@ -58,7 +59,8 @@ var ShelfEdits = edit.Declare(edit.Type[editedItem]{
 			if m.Exists && x.Per != m.Present.Per {
 				l.Change = x.Recount
 			}
-			records = append(records, stockRecords(a, shelf.StockBody{Unit: x.Unit, Fund: x.Fund, Lines: []shelf.StockLine{l}})...)
+			b := shelf.StockBody{Unit: x.Unit, Fund: x.Fund, Lines: []shelf.StockLine{l}}
+			records = append(records, stockRecords(a, b)...)
 		}
 		return records, nil
 	},
@@ -68,8 +70,8 @@ var ShelfEdits = edit.Declare(edit.Type[editedItem]{
 	},
 })
 
-// stockRecords splits b into as many records as it needs. Goods that were added, counted or removed must hold even if an
-// edit of their item clashes with another, so they get records of their own. Only the first of those names the source.
+// stockRecords splits b into as many records as it needs. Goods that were added, counted or removed must hold even if
+// an edit of their item clashes, so they get records of their own. Only the first of those names the source.
 func stockRecords(a *command.Author, b shelf.StockBody) (all []command.Unsigned) {
 	add := func(lines []shelf.StockLine, source record.ID) {
 		size := func(l shelf.StockLine) int { return fieldsSize(l) + changedItemLen }

@@ -172,7 +172,8 @@ func withClientDetails(d client.Details, kind string, body any, field *record.ID
 	if d == (client.Details{}) {
 		return command.FieldRecord(kind, body)
 	}
-	return append(command.CreateDocument(client.SchemaName, d.Ops()), command.NamingInField(kind, body, field).WithText(d))
+	act := command.NamingInField(kind, body, field).WithText(d)
+	return append(command.CreateDocument(client.SchemaName, d.Ops()), act)
 }
 
 // OfferService makes one of the user's listings the co-op's own offer. Its bookings in the storefront then become jobs,
