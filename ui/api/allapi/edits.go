@@ -100,7 +100,8 @@ func PresentComparison(pr *api.Presenter, things []edit.Comparison) Comparison {
 	for _, c := range things[:len(things)-out.MoreThings] {
 		thing := EditedThing{Title: pr.Localize(c.Title).Text, Parts: []EditedPart{}, Notes: lines(c.Notes)}
 		for _, row := range c.Rows {
-			thing.Parts = append(thing.Parts, EditedPart{pr.Localize(row.Label).Text, lines(row.Mine), lines(row.Theirs)})
+			part := EditedPart{Label: pr.Localize(row.Label).Text, Edited: lines(row.Mine), Present: lines(row.Theirs)}
+			thing.Parts = append(thing.Parts, part)
 		}
 		out.Things = append(out.Things, thing)
 	}

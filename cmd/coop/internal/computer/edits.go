@@ -11,6 +11,10 @@ import (
 	"coop/ui/api/allapi"
 )
 
+const listEdits = "coop edits list"
+
+func listEditsCommand(allapi.Status, allapi.Task) string { return listEdits }
+
 // editsCmd returns the commands for edits that have not taken effect.
 func editsCmd(t *cli.Terminal) *cobra.Command {
 	c := &cobra.Command{
@@ -18,7 +22,7 @@ func editsCmd(t *cli.Terminal) *cobra.Command {
 		Long: "When two people change the same thing before they sync, one change holds and the other waits here.",
 	}
 	c.AddCommand(
-		cli.QueryCmd(t, allapi.EditsRoute, printEdits, &cobra.Command{
+		cli.ListCmd(t, allapi.EditsRoute, printEdits, &cobra.Command{
 			Use: "list", Short: "Show the waiting changes beside the present values",
 		}, func(*api.Nothing, *cli.Inputs) {}),
 		cli.SignCmd(t, &cobra.Command{Use: "apply ID", Short: "Use the waiting change"},

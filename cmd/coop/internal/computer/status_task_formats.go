@@ -5,6 +5,7 @@ import (
 
 	"coop/cmd/coop/internal/cli"
 	"coop/cmd/coop/internal/shared"
+	"coop/node/edit"
 	"coop/node/service/books"
 	"coop/node/service/computer"
 	"coop/node/service/decide"
@@ -23,6 +24,9 @@ var basicTasks = shared.TaskFormats{
 	market.TaskSettleListing: {
 		Label: cli.Msg("conflict"), ListAll: "coop listing list --mine", Print: printSettleTask,
 	},
+
+	edit.TaskEdit:        {Label: cli.Msg("conflict"), ListAll: listEdits, Command: listEditsCommand},
+	edit.TaskEditWaiting: {Label: cli.Msg("conflict"), ListAll: listEdits, Command: listEditsCommand},
 
 	peers.TaskRemoveDevice:     {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},
 	tellers.TaskReplacedDevice: {Label: cli.Msg("device"), ListAll: "coop device list", Command: removeDeviceCommand},

@@ -13,6 +13,7 @@ func TestPages(t *testing.T) {
 	tier.Long(t)
 	tier.Pages(t)
 	webtest.CheckEveryPage(t, home.Area, webtest.PageGroups{
+		"edits":    editPages,
 		"everyday": everydayPages,
 		"help":     helpPages,
 		"menus":    menuPages,
@@ -22,6 +23,6 @@ func TestPages(t *testing.T) {
 func TestEveryFormSignsOnce(t *testing.T) {
 	tier.Long(t)
 	webtest.CheckEveryForm(t, home.Area,
-		taskForms, menuForms, jobForms,
+		taskForms, menuForms, jobForms, editForms,
 	)
 }

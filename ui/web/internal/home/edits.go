@@ -30,16 +30,11 @@ var editsSubject = kit.Subject{
 		"shelf": {"/shop/stock"}, "description": {"/shop/stock", "/shop/details"},
 	},
 	Tasks: func(f kit.Frame) map[view.TaskKind]kit.TaskStyle {
-		// The tasks' hints name the terminal's commands, so the cards leave them out.
-		describe := func(f kit.Frame, c *kit.TaskCard) {
-			c.Title = kit.Isolated(f.Heading(c.What.Text))
-			c.Action = f.Say("Compare")
-			c.Path = editsPath
+		style := kit.TaskStyle{
+			Heading: f.Say("Waiting changes"), Action: f.Say("Compare"), Path: kit.FixedPath(editsPath),
+			MorePath: editsPath,
 		}
-		return map[view.TaskKind]kit.TaskStyle{
-			edit.TaskEdit:        {Heading: f.Say("Your changes"), Describe: describe, MorePath: editsPath, First: true},
-			edit.TaskEditWaiting: {Heading: f.Say("Waiting changes"), Describe: describe, MorePath: editsPath},
-		}
+		return map[view.TaskKind]kit.TaskStyle{edit.TaskEdit: style, edit.TaskEditWaiting: style}
 	},
 }
 

@@ -18,7 +18,7 @@ import (
 
 // Somebody may change a thing while a form for it is open. Every form therefore states how many records the node held
 // when it was drawn, and [Request.Do] stops a command that would change a part which a later record has changed too.
-// The page then shows both values, and keeps what was typed. Other parts merge, since a form sends only what was edited.
+// The page then shows both values, and keeps what was typed. Other parts merge, as a form sends only what was edited.
 
 const (
 	seenField     = "seen-records"

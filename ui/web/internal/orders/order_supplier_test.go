@@ -52,10 +52,10 @@ func TestAnOldArticleFormKeepsNewerEdits(t *testing.T) {
 	at := "/suppliers/" + mill + "/article?article=flour"
 	form, _ := webtest.FillForm(t, at, f.Get(at), "save")
 	house.Does(orders.EditCatalogueArticle{Supplier: mill, Article: "flour",
-		CatalogueFields: orders.CatalogueFields{Tax: new("7")}})
+		CatalogueFields: orders.CatalogueFields{Note: new("stoneground")}})
 	form.Values.Set("price", "1.80")
 	webtest.WantText(t, f.Submit(form), "The article is saved")
-	if _, all := millCatalogue(house); all[1].Net != 180 || all[1].Tax != 70_000 || all[1].Case != 6 {
+	if _, all := millCatalogue(house); all[1].Net != 180 || all[1].Note != "stoneground" || all[1].Case != 6 {
 		t.Errorf("got %+v", all[1])
 	}
 }
