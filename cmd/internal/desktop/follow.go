@@ -64,7 +64,7 @@ func (s Session) CheckNewest() error {
 }
 
 // Follow makes the existing entries for login and the menu name the session's program. It adds none, and changes
-// nothing else in them. The caller must have called [Session.CheckNewest].
+// nothing else in them, except as [withCloudFiles] does. The caller must have called [Session.CheckNewest].
 func (s Session) Follow(ctx context.Context) error {
 	program, err := s.entryProgram()
 	if err != nil {
@@ -85,7 +85,9 @@ func (s Session) Follow(ctx context.Context) error {
 
 func (s Service) follow(ctx context.Context, program string) error {
 	syntax := s.launcher.syntax
-	isCurrent := s.command()[0] == program && strings.Contains(s.definition(), syntax.wrapperOf(program))
+	definition := withCloudFiles(s.definition())
+	namesProgram := s.command()[0] == program && strings.Contains(definition, syntax.wrapperOf(program))
+	isCurrent := namesProgram && definition == s.definition()
 	migrates := s.launcher.retired && !s.isSwitchedOff() // its successor would be on
 	if isCurrent && !migrates {
 		return nil
@@ -94,9 +96,18 @@ func (s Service) follow(ctx context.Context, program string) error {
 	if migrates {
 		return s.migrate(ctx, s.Flags())
 	}
-	if err := s.launcher.store.write(s.name, syntax.withProgram(s.definition(), program)); err != nil {
+	if err := s.launcher.store.write(s.name, syntax.withProgram(definition, program)); err != nil {
 		return err
 	}
 	_, _ = s.systemctl(ctx, "daemon-reload") // a systemd that is not running reads the file when it starts
 	return nil
+}
+
+// withCloudFiles adds [cloudFilesKey] to an entry for launchd that an earlier release wrote.
+func withCloudFiles(definition string) string {
+	start, isAgent := strings.CutSuffix(definition, agentEnd)
+	if !isAgent || strings.Contains(definition, cloudFilesKey) {
+		return definition
+	}
+	return start + cloudFilesKey + "<true/>\n" + agentEnd
 }

@@ -42,8 +42,12 @@ const (
 <key>ProgramArguments</key><array>%s</array>
 <key>RunAtLoad</key><true/>
 <key>KeepAlive</key><dict><key>SuccessfulExit</key><false/></dict>
-</dict></plist>
-`
+` + cloudFilesKey + "<true/>\n" + agentEnd
+
+	agentEnd = "</dict></plist>\n"
+
+	// Without cloudFilesKey, a job of launchd cannot read a backup or a sync file that is only in the cloud.
+	cloudFilesKey = "<key>MaterializeDatalessFiles</key>"
 
 	windowsPrograms = "Microsoft/Windows/Start Menu/Programs"
 )

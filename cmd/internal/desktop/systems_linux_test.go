@@ -160,6 +160,23 @@ func TestMacAgentNamesTheCopyInApplications(t *testing.T) {
 	wantEqual(t, "launchctl", readFile(home+"/log"), "bootout\nbootstrap coop.plist\n")
 }
 
+func TestMacAgentMayReadFilesInTheCloud(t *testing.T) {
+	const key = "<key>MaterializeDatalessFiles</key><true/>\n"
+	session, home := sessionOn(t, "darwin")
+	service, err := session.Service(AllFolders)
+	must(t, err)
+	_, err = service.Install(t.Context())
+	must(t, err)
+	path := home + "/Library/LaunchAgents/coop.plist"
+	installed := readFile(path)
+	if !strings.Contains(installed, key) {
+		t.Fatalf("the entry is:\n%s", installed)
+	}
+	must(t, os.WriteFile(path, []byte(strings.Replace(installed, key, "", 1)), 0o600)) // as release 0.10 wrote it
+	must(t, session.Follow(t.Context()))
+	wantEqual(t, "the entry of an earlier release", readFile(path), installed)
+}
+
 func TestFollowChangesOnlyTheProgram(t *testing.T) {
 	session, home := sessionOn(t, "linux")
 	units := home + "/systemd/user/"
