@@ -136,7 +136,7 @@ type Node struct {
 
 	Reminders *Reminders
 
-	Outbox *outbox.Box // the baskets and votes that wait until a phone may sign
+	Outbox *outbox.Box // the commands that wait until a phone may sign
 
 	Writing     *live.Hub // the texts that are being written live; safe for concurrent use
 	writingHost writingHost

@@ -2,15 +2,19 @@ package node
 
 import "coop/node/internal/outbox"
 
-// An OutboxEntry is a basket or a vote in [Node.Outbox].
-type OutboxEntry = outbox.Entry
+type (
+	// An OutboxEntry is a command in [Node.Outbox].
+	OutboxEntry = outbox.Entry
+	// An OutboxTopic identifies the order, proposal or visit of such a command.
+	OutboxTopic = outbox.Topic
+)
 
 // openOutbox loads the outbox. A damaged one must not keep the node from starting.
 func (n *Node) openOutbox() {
 	var err error
 	n.Outbox, err = outbox.Open(n.cfg.Store, n.doWithView, n.followers.wake)
 	if err != nil {
-		n.cfg.Log.Warn("cannot read the baskets and votes that were not sent", "error", err)
+		n.cfg.Log.Warn("cannot read the outbox", "error", err)
 	}
 }
 

@@ -35,7 +35,7 @@ var actionsWithoutInput = []string{
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
 	"/settings/reminders desktop", "/settings/reminders push",
 	"/requests/{id} decline", "/requests/{id} forget", "/sales accept", "/orders/{id} discard",
-	"/decisions/{id} discard", "/jobs/{id}/{day} told",
+	"/decisions/{id} discard", "/jobs/{id}/{day} told", "/jobs/{id}/{day} discard",
 	"/books/opening edit", // it only shows the form again
 	"/sync/others sign", "/sync/connect ", "/messages/{id} mute",
 	"/network/setup invite", "/network/setup refuse",

@@ -24,7 +24,7 @@ func (b *Box) keepBasket(v *view.View, cmd orders.FillBasket) (kept bool, err er
 	e.Terms = basketTerms(v)
 	e.Articles = map[string]string{}
 	e.Previous = savedBasket(v, o, v.Me.ID)
-	earlier, found := b.Find(o.ID, v.Me.ID)
+	earlier, found := b.Find(e.Topic, v.Me.ID)
 	continues := found && earlier.Waits() && cmd.Add
 	if continues {
 		e.extend(earlier)

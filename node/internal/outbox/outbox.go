@@ -1,6 +1,6 @@
-// Package outbox keeps baskets and open votes that the user sends while the node may not sign yet, because it is
-// still asking its peers whether its data was rolled back. A phone does that at every start, and is often closed
-// before it has the answer.
+// Package outbox keeps baskets, open votes and the hours of visits that the user sends while the node may not sign
+// yet, because it is still asking its peers whether its data was rolled back. A phone does that at every start, and is
+// often closed before it has the answer.
 //
 // [Box.Keep] stores a command with the terms on which the user gave it. Once the node may sign, it calls [Box.Sign],
 // and stores the result of [Box.Take] atomically with the new records. Each command is therefore signed at most once,
@@ -18,6 +18,7 @@ import (
 	"coop/node/service"
 	"coop/node/service/decide"
 	"coop/node/service/orders"
+	"coop/node/service/work"
 	"coop/node/store"
 	"coop/node/view"
 )
@@ -31,8 +32,8 @@ const startCheck = "home/unasked"
 // A Loop runs a function with a view in the node's event loop, and returns when it has ended.
 type Loop func(context.Context, func(*view.View) error) error
 
-// A Box holds at most one [Entry] for each proposal, and for each order and account. Methods without a context must
-// be called from the node's event loop.
+// A Box holds at most one [Entry] for each proposal, each visit, and each order and account. Methods without a
+// context must be called from the node's event loop.
 type Box struct {
 	store   *store.Store
 	do      Loop
@@ -46,23 +47,28 @@ type Box struct {
 // empty and can still be used.
 func Open(s *store.Store, do Loop, changed func()) (*Box, error) {
 	b := &Box{store: s, do: do, changed: changed}
-	stored, err := s.Small(smallName)
+	return b, b.Load()
+}
+
+// Load replaces the entries with the stored ones.
+func (b *Box) Load() error {
+	stored, err := b.store.Small(smallName)
 	if len(stored) == 0 || err != nil {
-		return b, err
+		return err
 	}
 	var entries []Entry
 	if err := json.Unmarshal(stored, &entries); err != nil {
-		return b, err
+		return err
 	}
 	b.entries = entries
-	return b, nil
+	return nil
 }
 
 // Entries returns the entries, which the caller must not modify.
 func (b *Box) Entries() []Entry { return b.entries }
 
-// Find returns the entry for a proposal or an order, and an account.
-func (b *Box) Find(about, account record.ID) (Entry, bool) {
+// Find returns the entry for a topic and an account.
+func (b *Box) Find(about Topic, account record.ID) (Entry, bool) {
 	for _, e := range b.entries {
 		if e.concerns(about, account) {
 			return e, true
@@ -72,11 +78,11 @@ func (b *Box) Find(about, account record.ID) (Entry, bool) {
 }
 
 // Keep stores a command for the account of owner, which is empty for the user's own, and reports whether it did. It
-// takes only baskets and open votes that are in time, and only during the node's check. It fails if the rules would
-// reject the command now. The argument form becomes [Entry.Form].
+// takes only baskets and open votes that are in time, and the user's own hours for a visit, and only during the node's
+// check. It fails if the rules would reject the command now. The argument form becomes [Entry.Form].
 //
-// A vote replaces a waiting one. The lines of a basket are added to those that wait, and if that undoes them all,
-// nothing is left to send.
+// A vote or a visit replaces a waiting one. The lines of a basket are added to those that wait, and if that undoes them
+// all, nothing is left to send.
 func (b *Box) Keep(ctx context.Context, owner string, cmd command.Command, form string) (kept bool, err error) {
 	err = b.do(ctx, func(own *view.View) error {
 		if own.Broken == nil || own.Broken.Code != startCheck {
@@ -91,6 +97,8 @@ func (b *Box) Keep(ctx context.Context, owner string, cmd command.Command, form 
 			kept, err = b.keepBasket(v, cmd)
 		case decide.CastBallot:
 			kept, err = b.keepVote(v, cmd, form)
+		case work.RecordVisit:
+			kept, err = b.keepVisit(v, cmd, form)
 		}
 		return err
 	})
@@ -106,8 +114,8 @@ func (b *Box) add(v *view.View, e Entry) error {
 	return b.save(append(b.without(e), e))
 }
 
-// Discard removes the entry for a proposal or an order if it was refused. The argument owner is as for [Box.Keep].
-func (b *Box) Discard(ctx context.Context, owner string, about record.ID) error {
+// Discard removes the entry for a topic if it was refused. The argument owner is as for [Box.Keep].
+func (b *Box) Discard(ctx context.Context, owner string, about Topic) error {
 	return b.do(ctx, func(v *view.View) error {
 		account, err := v.FindPerson(owner) // the user may no longer be their helper
 		if err != nil {
@@ -157,7 +165,7 @@ func (b *Box) Take() []store.Small {
 // without returns a copy of the entries, without the one that has the place of e.
 func (b *Box) without(e Entry) []Entry {
 	return slices.DeleteFunc(slices.Clone(b.entries), func(other Entry) bool {
-		return other.concerns(e.About, e.Account)
+		return other.concerns(e.Topic, e.Account)
 	})
 }
 

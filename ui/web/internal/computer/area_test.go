@@ -17,6 +17,7 @@ func TestPages(t *testing.T) {
 		"homes":     accountPages,
 		"hosting":   hostingPages,
 		"no-access": noAccessPages,
+		"outbox":    outboxPages,
 		"phone":     phonePages,
 		"reminders": reminderPages,
 		"reversals": reversalPages,

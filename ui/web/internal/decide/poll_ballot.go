@@ -134,7 +134,7 @@ func castBallot(r *kit.Request) (string, error) {
 	if cmd.Revision, err = r.OptionalNumber("revision"); err != nil {
 		return "", err
 	}
-	_, err = r.DoOrKeep(cmd)
+	_, _, err = r.DoOrKeep(cmd)
 	return "#tally", err
 }
 

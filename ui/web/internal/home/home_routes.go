@@ -9,8 +9,9 @@ import (
 
 // homeSubject has Home, the search and the notifications.
 var homeSubject = kit.Subject{
-	Name:     "home",
-	Handlers: func(s *kit.Server, mux *http.ServeMux) { mux.Handle("GET /notices", s.Handle(streamNotices)) },
+	Name:            "home",
+	Handlers:        func(s *kit.Server, mux *http.ServeMux) { mux.Handle("GET /notices", s.Handle(streamNotices)) },
+	SkipsStartCheck: []string{"/ visit"},
 	Routes: []kit.Route{
 		{Path: "/", Show: showHome, Actions: homeActions, Checks: shared.AnswerChecks},
 		{Path: "/find", Show: showSearch},

@@ -45,6 +45,7 @@ type sentForm struct {
 	path   string    // the page that it was posted to
 	at     time.Time // when it was signed
 	result string    // the page that shows its result
+	kept   string    // its fields if it went to a phone's outbox, or ""
 }
 
 // sentForms remembers the most recent signed forms. It is safe for concurrent use.
@@ -94,11 +95,14 @@ func (s *sentForms) add(form sentForm) {
 	s.forms = append(s.forms[max(0, len(s.forms)-maxSentForms+1):], form)
 }
 
-// forget forgets the forms that were posted to a page.
-func (s *sentForms) forget(path string) {
+// forget forgets the forms that were posted to a page, and those that went to the outbox from any page with the given
+// fields.
+func (s *sentForms) forget(path, kept string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.forms = slices.DeleteFunc(s.forms, func(f sentForm) bool { return f.path == path })
+	s.forms = slices.DeleteFunc(s.forms, func(f sentForm) bool {
+		return f.path == path || (kept != "" && f.kept == kept)
+	})
 }
 
 // find returns the latest form that matches.
@@ -151,7 +155,7 @@ func (r *Request) runOnce(p Route, action func(*Request) (string, error)) (next 
 		if err == nil && next != ShowAgain && next != ResponseWritten {
 			result = r.resolve(next)
 		}
-		r.Server.sent.add(sentForm{token, digest, r.URL.Path, r.Server.Now(), result})
+		r.Server.sent.add(sentForm{token, digest, r.URL.Path, r.Server.Now(), result, r.keptForm})
 	}
 	r.continued = err == nil && !r.usedToken
 	return next, err

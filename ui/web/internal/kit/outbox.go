@@ -5,27 +5,29 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"coop/crdt/record"
 	"coop/node"
 	"coop/node/command"
+	"coop/node/service/work"
 	"coop/ui/api"
 )
 
-// During a phone's [StartCheck], baskets and open votes go to the node's outbox, which signs them afterwards. Pages
-// say that they are not delivered yet. If the node refuses one in the end, Home says why, and its form is filled in
-// again.
+// During a phone's [StartCheck], baskets, open votes and the hours of visits go to the node's outbox, which signs them
+// afterwards. Pages say that they are not delivered yet. If the node refuses one in the end, Home says why, and its
+// form is filled in again.
 
-// DoOrKeep is like [Request.Do] for the basket or the vote on a page with an {id}, and reports whether the command went
-// to the outbox instead. Its action must be in [Subject.SkipsStartCheck].
-func (r *Request) DoOrKeep(cmd command.Command) (kept bool, err error) {
+// DoOrKeep is like [Request.Do] for the hours of a visit, or for the basket or the vote on a page with an {id}. It
+// reports whether the command went to the outbox instead. Its action must be in [Subject.SkipsStartCheck].
+func (r *Request) DoOrKeep(cmd command.Command) (made api.CommandResult, kept bool, err error) {
 	if !r.Server.OnPhone() {
-		_, err = r.Do(cmd)
-		return false, err
+		made, err = r.Do(cmd)
+		return made, false, err
 	}
 	if err := r.checkSynced(); err != nil {
-		return false, err
+		return made, false, err
 	}
 	form := maps.Clone(r.PostForm)
 	delete(form, TokenField)
@@ -33,30 +35,39 @@ func (r *Request) DoOrKeep(cmd command.Command) (kept bool, err error) {
 	ctx := context.WithoutCancel(r.Context())
 	kept, err = r.Backend.Node.Outbox.Keep(ctx, node.Behalf(ctx), cmd, form.Encode())
 	if err != nil {
-		return false, r.ReadView(func(*api.Presenter) error { return err }) // adds the co-op's names and units
+		return made, false, r.ReadView(func(*api.Presenter) error { return err }) // adds the co-op's names and units
 	}
 	if kept {
 		r.Signed = true // it will be, so the same form must not be sent again
-		return true, nil
+		r.keptForm = form.Encode()
+		return made, true, nil
 	}
-	r.Backend.awaitStartCheck(ctx) // for a vote that the outbox does not take
+	r.Backend.awaitStartCheck(ctx) // for a command that the outbox does not take
 	if _, err := r.CheckShown(r.PostForm[shownField]); err != nil {
 		clear(r.PostForm)
-		return false, err
+		return made, false, err
 	}
-	if _, err := r.Do(cmd); err != nil {
-		return false, err
+	if made, err = r.Do(cmd); err != nil {
+		return made, false, err
 	}
-	return false, r.DiscardRefused()
+	if visit, ok := cmd.(work.RecordVisit); ok { // its form is also on Home
+		return made, false, r.discardRefused(visit.Job, visit.Date)
+	}
+	return made, false, r.DiscardRefused()
 }
 
-// DiscardRefused removes the basket or the vote of the posting page from the outbox, if the node has refused it.
+// DiscardRefused removes the command of the posting page from the outbox, if the node has refused it.
 func (r *Request) DiscardRefused() error {
-	id, err := record.ParseID(r.PathValue("id"))
+	return r.discardRefused(r.PathValue("id"), r.PathValue("day"))
+}
+
+func (r *Request) discardRefused(about, day string) error {
+	id, err := record.ParseID(about)
 	if err != nil || !r.Server.OnPhone() { // the links to an entry have its whole ID
 		return nil
 	}
-	return r.Backend.Node.Outbox.Discard(context.WithoutCancel(r.Context()), node.Behalf(r.Context()), id)
+	ctx := context.WithoutCancel(r.Context())
+	return r.Backend.Node.Outbox.Discard(ctx, node.Behalf(ctx), node.OutboxTopic{About: id, Day: day})
 }
 
 // DiscardUnsent is the action "discard" of a page whose form can go to the outbox.
@@ -88,10 +99,10 @@ func (r *Request) ReadOutbox(pr *api.Presenter) {
 		item := r.describeEntry(pr, e)
 		r.outbox = append(r.outbox, item)
 		if !e.Waits() {
-			r.Server.sent.forget(item.Path) // so sending it again is no repeat
+			r.Server.sent.forget(item.Path, e.Form) // so sending it again is no repeat
 		}
-		if item.IsHere && e.Vote != nil && r.Method == http.MethodGet {
-			r.PostForm = item.ballot()
+		if item.IsHere && e.Form != "" && r.Method == http.MethodGet {
+			r.PostForm = item.fields()
 		}
 	}
 }
@@ -100,31 +111,37 @@ func (r *Request) describeEntry(pr *api.Presenter, e node.OutboxEntry) outboxIte
 	item := outboxItem{
 		OutboxEntry: e, CanSend: !e.TooLate(pr.View), Whose: pr.Whos([]record.ID{e.Account})[0],
 	}
-	kind := "proposal"
-	if e.Basket != nil {
-		kind = "order"
+	pages := r.Server.Site.merged.Items
+	switch {
+	case e.Basket != nil:
 		o, _ := pr.State.Orders.Orders.Get(e.About)
 		item.Title = o.Title
-	} else {
+		item.Path = pages["order"].Path + e.About.String()
+	case e.Visit != nil:
+		j, _ := pr.State.Clients.Jobs.Get(e.About)
+		item.Title = j.Title + ", " + r.Language.SpellDate(e.Day)
+		item.Path = pages["job"].Path + e.About.String() + "/" + e.Day
+	default:
 		p, _ := pr.State.Proposals.Proposals.Get(e.About)
 		item.Title = pr.DisplayTitle(p)
+		item.Path = pages["proposal"].Path + e.About.String()
 	}
-	item.Path = r.Server.Site.merged.Items[kind].Path + e.About.String()
 	item.Link = item.Path
 	isShownAccount := e.Account == pr.Me.ID
 	if e.Basket != nil && !isShownAccount {
 		item.Link += "?" + ActingField + "=" + e.Account.String()
 	}
-	item.IsHere = isShownAccount && r.PathValue("id") != "" && strings.HasPrefix(item.Path, r.URL.Path)
+	isItsPage := r.PathValue("id") != "" && r.PathValue("day") == e.Day && strings.HasPrefix(item.Path, r.URL.Path)
+	item.IsHere = isShownAccount && isItsPage
 	if !e.Waits() {
 		item.Why = pr.Error(e.Refusal)
 	}
 	return item
 }
 
-// ballot returns the fields of a vote. After an amendment it has only the reason, because what was ticked may now
-// mean something else.
-func (item outboxItem) ballot() url.Values {
+// fields returns what was posted for a vote or a visit. After an amendment it has only the vote's reason, because what
+// was ticked may now mean something else.
+func (item outboxItem) fields() url.Values {
 	if item.Why != nil && item.Why.Code == "outbox/amended" {
 		return url.Values{"do": {"vote"}, "reason": {item.Vote.Reason}}
 	}
@@ -140,6 +157,13 @@ func (f Frame) Outbox() (items []outboxItem) {
 		}
 	}
 	return items
+}
+
+// KeepsVisit reports whether the user's hours for a visit wait in the outbox.
+func (f Frame) KeepsVisit(job record.ID, day string) bool {
+	return slices.ContainsFunc(f.outbox, func(item outboxItem) bool {
+		return item.Waits() && item.Topic == node.OutboxTopic{About: job, Day: day}
+	})
 }
 
 // UnsentChanges returns the number of changes that have not left this phone, whether or not they are signed. A

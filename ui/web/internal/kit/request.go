@@ -39,12 +39,13 @@ type Request struct {
 	continued bool // whether the form was no repeat, and its action succeeded without using the token
 	Reviewing bool // whether the page asks the user to confirm the posted form
 
-	Tasks   []allapi.Task // the user's tasks, set before a page is built
-	account accountSwitch // see [Request.useAccount]
-	limits  viewLimits    // those of the page's view
-	unused  []string      // see [Site.ListWhen]
-	alone   bool          // see [Frame.DecidesAlone]
-	outbox  []outboxItem  // see [Request.ReadOutbox]
+	Tasks    []allapi.Task // the user's tasks, set before a page is built
+	account  accountSwitch // see [Request.useAccount]
+	limits   viewLimits    // those of the page's view
+	unused   []string      // see [Site.ListWhen]
+	alone    bool          // see [Frame.DecidesAlone]
+	outbox   []outboxItem  // see [Request.ReadOutbox]
+	keptForm string        // the posted fields, if their command went to the outbox
 
 	departing bool               // see [Frame.HasMenus]
 	refused   map[string]refusal // see [Request.checkActions]

@@ -18,13 +18,18 @@ import (
 // signAndWarn is like [kit.Request.SignAndConfirm], and adds the command's warnings to the confirmation.
 func signAndWarn(r *kit.Request, cmd command.Command, done template.HTML, next string) (string, error) {
 	made, err := r.Do(cmd)
+	if err == nil {
+		confirmAndWarn(r, made, done)
+	}
+	return next, err
+}
+
+// confirmAndWarn has the next page show done, followed by the warnings of a command.
+func confirmAndWarn(r *kit.Request, made api.CommandResult, done template.HTML) {
 	for _, warning := range made.Warnings {
 		done += "<br><b>" + kit.Isolated(r.Sentence(warning.Text)) + "</b>"
 	}
-	if err == nil {
-		r.SetConfirmation(done)
-	}
-	return next, err
+	r.SetConfirmation(done)
 }
 
 // clientOptions returns the clients that a form offers. The chosen one, if any, may be archived.

@@ -254,7 +254,15 @@ func RecordVisit(r *kit.Request) (string, error) {
 	cmd := work.RecordVisit{
 		JobVisit: postedVisit(r), Hours: r.Typed("hours"), Who: r.Typed("who"), Note: r.Typed("note"),
 	}
-	return signAndWarn(r, cmd, r.Say("The hours are saved."), "")
+	made, kept, err := r.DoOrKeep(cmd)
+	switch {
+	case err != nil:
+	case kept:
+		r.SetConfirmation(r.Say("Your hours are saved on this phone."))
+	default:
+		confirmAndWarn(r, made, r.Say("The hours are saved."))
+	}
+	return "", err
 }
 
 // UndoVisit is the action that takes back the user's own [RecordVisit].

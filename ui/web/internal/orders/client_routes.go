@@ -39,7 +39,7 @@ var clientSubject = kit.Subject{
 		{Path: "/jobs/{id}/{day}", Show: showVisit, Actions: kit.Actions{
 			"visit": RecordVisit, "undo": UndoVisit, "save": changeVisit, "cancel": cancelVisit,
 			"decline": declineVisit, "price": priceJob, "customer": editJobCustomer, "keep": keepJob,
-			"told": markCustomerTold,
+			"told": markCustomerTold, "discard": kit.DiscardUnsent,
 		}},
 		{Path: probationPath, Show: showProbation, Actions: kit.Actions{"propose": proposeProbation},
 			Checks: kit.Checks{"propose": kit.MaySign(proposal.KindOpen)}},
@@ -60,6 +60,7 @@ var clientSubject = kit.Subject{
 		"job/quantity": {"quantity"}, "job/charge": {"quantity", "price", "total"}, "job/total-or-price": {"total"},
 		"job/no-customer": {"name"}, "job/request-or-service": {"service"}, "sealed/long": customerFields,
 	},
+	SkipsStartCheck: []string{"/jobs/{id}/{day} visit", "/jobs/{id}/{day} discard"},
 	Parts: map[string]menu.Part{
 		planPath: menu.Clients, clientsPath: menu.Clients, probationPath: menu.Clients,
 	},

@@ -30,7 +30,8 @@ var hoursSubject = kit.Subject{
 		"hours/unchanged": {"hours"}, "hours/unreadable": {"hours"}, "note": {"reason"},
 		"hours/absent": {"client"}, "hours/kind": {"kind"}, "hours/until": {"until"},
 	},
-	Parts: map[string]menu.Part{HoursPath: menu.Hours, monthPath: menu.Clients},
+	SkipsStartCheck: []string{HoursPath + " visit"},
+	Parts:           map[string]menu.Part{HoursPath: menu.Hours, monthPath: menu.Clients},
 	Links: func(f kit.Frame) []kit.MenuLink {
 		if f.IsWorkerCoop() {
 			return []kit.MenuLink{{Menu: kit.OffersMenu, Path: HoursPath, Label: f.Say("Hours")}}

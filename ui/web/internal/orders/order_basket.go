@@ -225,7 +225,7 @@ func saveBasket(r *kit.Request) (string, error) {
 	if unchanged {
 		err = r.DiscardRefused()
 	} else {
-		kept, err = r.DoOrKeep(cmd)
+		_, kept, err = r.DoOrKeep(cmd)
 	}
 	if err != nil {
 		return "", err

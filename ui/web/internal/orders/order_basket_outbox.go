@@ -17,7 +17,7 @@ const refusedField = "refused"
 
 // unsentBasket returns the basket of the account that pr shows, if it is in the outbox.
 func unsentBasket(pr *api.Presenter, r *kit.Request, o order.Order) (node.OutboxEntry, bool) {
-	return r.Backend.Node.Outbox.Find(o.ID, pr.Me.ID)
+	return r.Backend.Node.Outbox.Find(node.OutboxTopic{About: o.ID}, pr.Me.ID)
 }
 
 // readUnsentLines returns the lines that wait in the outbox. It adds refused ones to touched instead, and then returns
