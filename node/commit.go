@@ -83,7 +83,7 @@ func (n *Node) commit() {
 	for _, in := range c.inputs {
 		in.notifySealed(err)
 	}
-	if len(c.Store) == 0 {
+	if len(c.Store) == 0 || err != nil {
 		n.finish(c, err)
 		return
 	}

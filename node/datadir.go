@@ -28,10 +28,15 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 		JoinRequest: secrets.JoinRequest, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,
 		Refused: n.refusals.has, Announce: true, CatchUp: true, Phone: n.cfg.Phone, SealedKeys: n.dueDeliveries,
-		Heard:   n.tellers.heard,
+		Heard: n.tellers.heard, LeaderWait: n.tellers.leaderWait,
 		Trustee: (&trustee.Trustee{DataDir: dataDir, Coop: n.coop, Warn: n.events.say}).Next,
 	}
 	c.ShowSig = key.Sign(record.DomainTransport, wire.TransportClaim(secrets.Coop, transport))
+	doubts, err := n.loadDoubts()
+	if err != nil {
+		return c, err
+	}
+	c.Doubts = doubts
 	invite, err := InviteOf(dataDir)
 	switch {
 	case err != nil:

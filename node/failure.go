@@ -1,11 +1,13 @@
 package node
 
 import (
+	"cmp"
 	"runtime/debug"
 
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/store"
 )
 
 // writable returns nil if records can be accepted and written now. Work is not
@@ -19,10 +21,15 @@ func (n *Node) writable() error {
 }
 
 // fail stops the node from writing if err is not nil, and returns the error for
-// callers to report.
+// callers to report. After a full disk, that lasts only until [Node.rewind].
 func (n *Node) fail(err error) error {
 	if err == nil {
 		return nil
+	}
+	if reason.Is(err, store.Full) {
+		n.broken = cmp.Or(n.broken, err)
+		n.cfg.Log.Warn("the disk filled up during a write", "error", err)
+		return n.broken
 	}
 	n.broken = reason.New("node/stopped-writing", err)
 	n.cfg.Log.Error("node stopped writing", "error", err)

@@ -47,6 +47,7 @@ func (n *Node) run() {
 		n.tendWriting()
 		n.commit()
 		timer.Reset(n.runDueWork())
+		n.rewindIfDiskFilled()
 	}
 }
 

@@ -134,6 +134,7 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	})
 	if err != nil {
 		_ = n.read(context.Background(), func() { n.network.Close(id) })
+		n.Disconnected(id) // at once, or the peer would be blamed for messages that follow from the lost one
 	}
 }
 

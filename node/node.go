@@ -87,7 +87,7 @@ type Node struct {
 
 	// The loop owns the following fields, except where noted.
 	commits          commitPipeline
-	broken           error                           // why the node has stopped writing for good, or nil
+	broken           error                           // why the node has stopped writing, or nil; see [Node.fail]
 	joins            map[record.Key]view.PendingJoin // pending join and recovery requests, by device
 	refusals         *refusals
 	verificationCode func() string // returns the verification code of this device's own request
@@ -173,13 +173,9 @@ func Open(cfg Config) (*Node, error) {
 		return nil, reason.New("home/two-coops")
 	}
 	rc, err := n.replicaConfig()
-	if err == nil {
-		rc.Doubts, err = n.loadDoubts()
-	}
 	if err != nil {
 		return nil, err
 	}
-	rc.LeaderWait = n.tellers.leaderWait
 	n.replica = replica.New(rc)
 	n.snapshots.Resume(n.replica, cfg.Now())
 	if err := n.catchUnreadable(n.loadFileRequests); err != nil {

@@ -50,7 +50,11 @@ func (s *Store) requireSpace(need uint64) error {
 
 // checkFree returns [Full] if fewer than need bytes are available to this user.
 func (s *Store) checkFree(need uint64) error {
-	switch free, err := files.Free(s.dir); {
+	freeBytes := files.Free
+	if s.Free != nil {
+		freeBytes = s.Free
+	}
+	switch free, err := freeBytes(s.dir); {
 	case err == nil && free < need:
 		return reason.New(Full, s.dir, reason.New("disk/left", free>>20, need>>20))
 	case free >= plentyBytes:

@@ -47,6 +47,9 @@ type Store struct {
 	// records. Benchmarks use it to count syncs and to simulate a slow disk.
 	Synced func()
 
+	// Free, if not nil, replaces [files.Free]. Tests use it to simulate a disk that fills up.
+	Free func(dir string) (uint64, error)
+
 	replaced atomic.Int64              // the number of calls of Replace
 	plenty   atomic.Pointer[time.Time] // when the disk last had plentyBytes available
 

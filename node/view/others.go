@@ -79,6 +79,14 @@ func (o *Others) NewlyDelivered(c *coop.Coop, device record.Key) bool {
 	return false
 }
 
+// Limit forgets that devices hold more than the first records, after the node has lost the later ones.
+func (o *Others) Limit(records int) {
+	o.delivered = 0
+	for device, held := range o.Shared {
+		o.Shared[device] = min(held, records)
+	}
+}
+
 // Clone returns an independent copy.
 func (o Others) Clone() Others {
 	o.Parted, o.Shared = maps.Clone(o.Parted), maps.Clone(o.Shared)

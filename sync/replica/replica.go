@@ -153,13 +153,19 @@ type Replica struct {
 // New returns a replica for the records in cfg.Coop. If there are none, the node is a newcomer, and
 // cfg.JoinRequest and cfg.Joined say how it joins.
 func New(cfg Config) *Replica {
+	r := &Replica{}
+	r.init(cfg)
+	return r
+}
+
+func (r *Replica) init(cfg Config) {
 	if cfg.Stage == nil {
 		cfg.Stage = func() (Area, error) { return &memoryArea{}, nil }
 	}
 	if cfg.StagedMost == 0 {
 		cfg.StagedMost = StagedMost
 	}
-	r := &Replica{
+	*r = Replica{
 		cfg: cfg, coop: cfg.Coop, sessions: map[SessionID]*session{}, orphans: history.NewOrphans(),
 		floods: map[record.ID]*flood{}, stagingUsage: map[record.ID]*stagingUsage{}, stored: cfg.Coop.History().Len(),
 		joined: cfg.Joined == nil, addrs: addrs{known: map[record.Key]addrList{}, perPerson: map[record.ID]int{}},
@@ -175,7 +181,6 @@ func New(cfg Config) *Replica {
 	}
 	r.coop.CorrectTimes(cfg.Device, r.doubts.timeOf)
 	r.checkJoined()
-	return r
 }
 
 // Coop returns this node's records and state.
