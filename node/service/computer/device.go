@@ -62,19 +62,34 @@ func deletePhraseTasks(v *view.View) (list view.TaskList) {
 	return list
 }
 
-// phraseElsewhereTasks goes by the device that added this one. To do that it must have stored the phrase, which it
-// deletes once the user has written it down. A phrase that was typed into it exists elsewhere already.
-func phraseElsewhereTasks(v *view.View) (list view.TaskList) {
+// PhraseKeeper returns the user's device that may have the only copy of their recovery phrase. That is this one if it
+// stores a phrase that was not typed in. Otherwise it is the one that added this one, for which it must have stored the
+// phrase. Nothing says whether the user has written that down since.
+func PhraseKeeper(v *view.View) (device record.Key, ok bool) {
+	if v.Words {
+		return v.Device, !HasTypedPhrase(v)
+	}
 	h := v.Coop.History()
 	ref, held := h.IntroducedBy(v.Device)
-	if v.Words || !held || h.At(ref).Kind != member.KindDeviceAdd {
+	if !held || h.At(ref).Kind != member.KindDeviceAdd {
+		return device, false
+	}
+	device = h.At(ref).Device
+	return device, !v.IsSelfAdded(device) // a phrase that was typed into it exists elsewhere
+}
+
+// phraseElsewhereTasks also reminds of a device that was removed, which goes on showing the phrase until its data is
+// deleted.
+func phraseElsewhereTasks(v *view.View) (list view.TaskList) {
+	keeper, ok := PhraseKeeper(v)
+	if !ok || keeper == v.Device {
 		return list
 	}
-	if by := h.At(ref).Device; !v.IsSelfAdded(by) && v.State.People.Stands(by) {
-		list.Add(view.Task{
-			What: reason.New("task/phrase-elsewhere", by), Dismiss: view.DismissKey(TaskPhraseElsewhere, v.Device),
-		})
+	what := reason.New("task/phrase-elsewhere", keeper)
+	if !v.State.People.Stands(keeper) {
+		what = reason.New("task/phrase-on-removed", keeper)
 	}
+	list.Add(view.Task{What: what, Dismiss: view.DismissKey(TaskPhraseElsewhere, v.Device)})
 	return list
 }
 

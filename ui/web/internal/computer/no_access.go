@@ -1,6 +1,7 @@
 package computer
 
 import (
+	"coop/node/service/computer"
 	"coop/node/service/peers"
 	"coop/sync/fromhome/reach"
 	"coop/ui/api"
@@ -16,6 +17,7 @@ type noAccessPage struct {
 	Unsent       []computerapi.Kept // the latest changes that no other device is known to hold
 	Unproven     bool               // whether the computer has only a peer's word for it
 	UsesInternet bool               // whether it syncs from home, as it may for a while after its user has left
+	KeepsPhrase  bool               // whether it has the only known copy of the recovery phrase
 }
 
 // showWaitingOrNoAccess shows the page at [waitPath].
@@ -27,6 +29,7 @@ func showWaitingOrNoAccess(pr *api.Presenter, r *kit.Request) (kit.Page, error) 
 	d := noAccessPage{
 		Unproven:     pr.ReportedOut && pr.State.People.Stands(pr.Device),
 		UsesInternet: fromHome.On && fromHome.State != reach.Stopped,
+		KeepsPhrase:  pr.Words && !computer.HasTypedPhrase(pr.View),
 	}
 	page := kit.Page{Template: "no-access", Title: "No access", Live: "door"}
 	if _, gone := pr.FormerMember(); !gone || peers.DepartureUndelivered(pr.View) {

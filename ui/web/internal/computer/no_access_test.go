@@ -168,6 +168,47 @@ func TestSecondComputerRemindsOfThePhraseOnTheFirst(t *testing.T) {
 	webtest.WantNoText(t, webtest.OpenAsMember(t, ana).Get("/"), "was still stored on")
 }
 
+func TestRemovingTheFirstComputerKeepsTheWayToThePhrase(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	first := others[0]
+	desk := addDevice(t, street, first, "desk")
+	street.Meet(ana, desk)
+	nodetest.AwaitSame(ana, first, desk)
+	old, added := webtest.OpenAsMember(t, first), webtest.OpenAsMember(t, desk)
+	const warning = "may have the only copy of your recovery phrase"
+	for _, p := range []*webtest.User{old, added} {
+		if n := strings.Count(p.Get("/settings"), warning); n != 1 {
+			t.Errorf("%s warns of %d devices, want 1", p.Name, n)
+		}
+	}
+
+	desk.Does(computer.RevokeDevice{Device: "laptop"})
+	first.Await("the removal", func(v *view.View) bool { return v.LostAccess() })
+	webtest.WantText(t, added.Get("/"), "recovery phrase may be stored only on", "which has been removed")
+	webtest.WantText(t, old.Get("/"), "no longer has access", "Write down your recovery phrase")
+	webtest.WantText(t, old.Get("/words"), strings.Fields(first.Phrase())...)
+}
+
+func TestMistypedPhraseStaysInTheFormThatRemovesADevice(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true)
+	desk := addDevice(t, street, ana, "desk")
+	nodetest.AwaitSame(ana, desk)
+	typed := "zzz " + strings.Join(strings.Fields(ana.Phrase())[1:], " ")
+	for _, path := range []string{"/settings", "/computer/lost"} {
+		page := webtest.OpenAsMember(t, desk).PostExpecting(path, http.StatusBadRequest,
+			"do", "out", "device", ana.See().Device.String(), "seat", desk.See().Device.String(), "words", typed)
+		if n := strings.Count(page, ">"+typed+"</textarea>"); n != 1 {
+			t.Errorf("%s has the typed words in %d fields, want 1", path, n)
+		}
+	}
+}
+
+func TestFormForLeavingSaysThatMessagesAreErased(t *testing.T) {
+	_, _, others := nodetest.Willow(t, true, "Bo")
+	webtest.WantText(t, webtest.OpenAsMember(t, others[0]).Get("/settings"),
+		"the private messages that you sent are erased with your profile, even messages that no one has read yet")
+}
+
 func TestTellerWhoWantsToLeaveIsLedToTheProposal(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	_, form, _ := strings.Cut(webtest.OpenAsMember(t, ana).Get("/settings"), `id="leave"`)

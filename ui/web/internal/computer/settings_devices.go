@@ -35,6 +35,7 @@ type deviceRow struct {
 	Successors  []peopleapi.Device // if it is a teller, the devices that could take over when it is removed
 	Blocked     bool               // whether a successor would not get confirmations going; see deviceList.Misses
 	Selected    bool               // whether its removal form starts open
+	KeepsPhrase bool               // see [computer.PhraseKeeper]
 }
 
 // deviceInUse is the state of a [peopleapi.Device] that may sign.
@@ -53,9 +54,10 @@ func listDevices(pr *api.Presenter) (deviceList, error) {
 	for i, device := range own.Devices {
 		own.Devices[i].Name = peers.NameOfDevice(pr.View, device.Key)
 	}
+	keeper, hasKeeper := computer.PhraseKeeper(pr.View)
 	for _, device := range own.Devices {
 		active := device.State == deviceInUse
-		row := deviceRow{Device: device, Blocked: list.Misses}
+		row := deviceRow{Device: device, Blocked: list.Misses, KeepsPhrase: hasKeeper && device.Key == keeper}
 		if ref, ok := pr.Coop.History().IntroducedBy(device.Key); ok {
 			row.Added = time.UnixMilli(pr.Coop.History().At(ref).Time)
 		}
