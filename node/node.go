@@ -25,7 +25,6 @@ import (
 	"coop/node/live"
 	"coop/node/photos"
 	"coop/node/prefs"
-	"coop/node/reminder"
 	"coop/node/rollback"
 	"coop/node/seal"
 	"coop/node/service/computer"
@@ -255,13 +254,7 @@ func loadNode(cfg Config) (*Node, error) {
 	n.files, errFiles = loadFileSync(cfg.Store)
 	n.photos, errPhotos = photos.Open(cfg.DataDir.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if errPhotos == nil {
-		n.Backups = &backup.Maker{DataDir: cfg.DataDir, Store: cfg.Store, PhotoStore: n.photos.Store(),
-			Look: n.Read, Do: n.do,
-			Stopped: n.stopped, Files: n.photos.Attachments.Store(),
-			Settings: append([]string{bankMemoryName, remindersName}, prefs.Names...),
-			Trim: map[string]func([]byte) []byte{
-				remindersName: reminder.ForBackup, bankMemoryName: n.bankMemoryForBackup,
-			}}
+		n.Backups = n.newBackupMaker()
 		errPhotos = n.Backups.Read()
 	}
 	return n, errors.Join(n.rollback.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles,

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"coop/node"
+	"coop/node/backup"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
@@ -154,7 +155,9 @@ func (a *app) JoinAgain(_ context.Context, in start.JoinAs) error {
 func (*app) Found(context.Context, start.FoundAs) error { return errors.ErrUnsupported }
 
 // Restore refuses: a phone gets the records from a member's computer.
-func (*app) Restore(context.Context, io.Reader, string) error { return errors.ErrUnsupported }
+func (*app) Restore(context.Context, io.Reader, string) (backup.Held, error) {
+	return backup.Held{}, errors.ErrUnsupported
+}
 
 // removeIfAsked erases the data directory if the user has asked for that, and opens it again empty.
 func (a *app) removeIfAsked() {

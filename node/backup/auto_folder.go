@@ -3,12 +3,14 @@ package backup
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"coop/crdt/reason"
@@ -18,9 +20,6 @@ import (
 )
 
 const (
-	// maxKept is the number of automatic backups that stay in a folder.
-	maxKept = 2
-
 	// MinFreeBytes is the space that an automatic backup leaves on its disk.
 	MinFreeBytes = 256 << 20
 
@@ -28,24 +27,16 @@ const (
 	maxPathBytes    = 32 << 10
 )
 
-// A keptFile is an automatic backup that this device has written.
-type keptFile struct {
-	Name    string    `json:"name"`
-	Sum     record.ID `json:"sum"` // the SHA-256 of the file
-	Time    time.Time `json:"time"`
-	Records int       `json:"records"`
-}
+// The names of a directory of automatic backups, and of the backups in it.
+const (
+	dirPrefix   = "coop-backups-"
+	extension   = ".backup"
+	namePattern = "coop-*" + extension
+)
 
-// isIntactIn reports whether dir has the file exactly as it was written.
-func (k keptFile) isIntactIn(dir string) bool {
-	f, err := os.OpenFile(filepath.Join(dir, k.Name), os.O_RDONLY|files.NoFollow, 0)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	sum := sha256.New()
-	_, err = io.Copy(sum, f)
-	return err == nil && record.ID(sum.Sum(nil)) == k.Sum
+func isBackupName(name string) bool {
+	matches, _ := filepath.Match(namePattern, name) // the pattern is valid, and * matches no separator
+	return matches
 }
 
 // checkPlace refuses a folder whose files would be deleted with the data folder, or downloaded by every member.
@@ -69,74 +60,110 @@ func (m *Maker) checkDir(p plan) error {
 	return m.checkPlace(p.Folder)
 }
 
-// writeNext writes a backup to p.Dir and reads it back. Only then does it save p and delete the oldest one.
-func (m *Maker) writeNext(ctx context.Context, p plan, now time.Time) error {
-	contents, err := m.fingerprint(ctx) // before writing, so that a change meanwhile leads to another backup
+// writeNext adds a backup to p.Dir, and returns the plan that has it. The blobs are written first, so that each
+// backup in the directory is whole, whenever the process ends.
+func (m *Maker) writeNext(ctx context.Context, p plan, now time.Time) (plan, error) {
+	m.auto.attempted = now
+	contents, err := m.fingerprint(ctx) // before the snapshot, so that a change meanwhile leads to another backup
 	if err != nil {
-		return err
+		return p, err
 	}
-	removeUnfinished(p.Dir, p.Writing)
-	p.Writing = freeName(p.Dir, now)
-	if m.auto.plan.isOn() && m.auto.plan.Dir == p.Dir {
-		if err := m.savePlan(ctx, p); err != nil {
+	s, err := m.takeSnapshot(ctx)
+	if err != nil {
+		return p, err
+	}
+	removeUnfinished(p.Dir)
+	x := loadIndex(p)
+	x.prune(p.Dir, now) // the new backup may need the space, and old ones must go even if it fails
+	stored, err := listBlobs(p.Dir)
+	if err != nil {
+		return p, err
+	}
+	photos, err := m.copyBlobs(ctx, p, s, m.PhotoStore, stored)
+	if err != nil {
+		return p, err
+	}
+	attached, err := m.copyBlobs(ctx, p, s, m.Files, stored)
+	if err != nil {
+		return p, err
+	}
+	unlisted := maps.Clone(stored)
+	for _, listed := range slices.Concat(photos, attached) {
+		delete(unlisted, blobName(s.header.Network, listed.ID))
+	}
+
+	latest := keptFile{Name: freeName(p.Dir, now), Time: now, Records: int(s.header.Records)}
+	path := filepath.Join(p.Dir, latest.Name)
+	err = createFile(path, func(to io.Writer) error {
+		sum := sha256.New()
+		err := m.write(ctx, m.spare(p, io.MultiWriter(to, sum)), s, listVersion, func(w *writer) error {
+			return errors.Join(w.list(partPhotoList, photos), w.list(partFileList, attached))
+		})
+		if err != nil {
 			return err
 		}
-	}
-	path := filepath.Join(p.Dir, p.Writing)
-	sum := sha256.New()
-	made, err := m.file(ctx, path, func(to io.Writer) io.Writer {
-		return &sparingWriter{to: io.MultiWriter(to, sum), check: func(n int) error { return m.checkSpace(p, n) }}
+		// The index gets the backup before that gets its name, so a crash leaves none that would never be deleted.
+		latest.Sum = record.ID(sum.Sum(nil))
+		x.add(latest, slices.Collect(maps.Keys(unlisted)))
+		return x.save(p.Dir)
 	})
 	if err != nil {
-		return err
+		return p, err
 	}
-	latest := keptFile{Name: p.Writing, Sum: record.ID(sum.Sum(nil)), Time: now, Records: int(made.Records)}
-	if !latest.isIntactIn(p.Dir) {
-		_ = os.Remove(path)
-		return reason.New("backup-folder/unreadable", p.Folder)
+	_ = files.SyncDir(p.Dir) // a USB drive may not support it
+	if err := readBack(p, path, latest.Sum); err != nil {
+		return p, err
 	}
-	// A file that has changed may be someone else's by now. It is neither deleted nor counted as a backup.
-	good := slices.DeleteFunc(slices.Clone(p.Kept), func(k keptFile) bool {
-		return k.Name == latest.Name || !k.isIntactIn(p.Dir)
-	})
-	good = append(good, latest)
-	surplus := good[:max(0, len(good)-maxKept)]
-	p.Kept = good[len(surplus):]
-	p.Writing = ""
+	x.prune(p.Dir, now)
+	m.recordLast(ctx, s.header)
+	m.auto.checked = now
+	p.Kept = x.Kept
 	p.Contents = contents
 	p.Current = now
 	p.SameDisk = files.SameVolume(p.Dir, m.DataDir.Dir())
-	if err := m.savePlan(ctx, p); err != nil {
-		return err
+	return p, nil
+}
+
+// readBack checks a new file against the SHA-256 of what was written, and deletes it if they differ.
+func readBack(p plan, path string, sum record.ID) error {
+	if isIntact(path, sum) {
+		return nil
 	}
-	for _, k := range surplus {
-		_ = os.Remove(filepath.Join(p.Dir, k.Name)) // one that stays only takes space
-	}
-	m.recordLast(ctx, made)
-	return nil
+	_ = os.Remove(path)
+	return reason.New("backup-folder/unreadable", p.Folder)
+}
+
+// isIntact reports whether a file has the given SHA-256. It reads the disk, because the system's cache would hide a
+// failing one.
+func isIntact(path string, want record.ID) bool {
+	files.Evict(path)
+	sum, err := hashFile(path)
+	return err == nil && sum == want
 }
 
 // freeName returns a name for a new backup in dir.
 func freeName(dir string, now time.Time) string {
 	stem := "coop-" + now.Local().Format("2006-01-02-150405")
-	name := stem + ".backup"
+	name := stem + extension
 	for n := 2; reason.Is(checkAbsent(filepath.Join(dir, name)), "backup/exists"); n++ {
-		name = fmt.Sprintf("%s-%d.backup", stem, n)
+		name = fmt.Sprintf("%s-%d%s", stem, n, extension)
 	}
 	return name
 }
 
-// removeUnfinished deletes the temporary file that a crash has left of the backup with the given name, if any.
-func removeUnfinished(dir, name string) {
-	if name == "" {
-		return
-	}
-	entries, _ := os.ReadDir(dir)
-	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), files.Unfinished(name)) {
-			_ = os.Remove(filepath.Join(dir, e.Name()))
+// removeUnfinished deletes the temporary files that a crash has left of a backup or the index.
+func removeUnfinished(dir string) {
+	for _, pattern := range []string{namePattern, indexName} {
+		names, _ := fs.Glob(os.DirFS(dir), files.Unfinished(pattern)+"*") // the pattern is valid
+		for _, name := range names {
+			_ = os.Remove(filepath.Join(dir, name))
 		}
 	}
+}
+
+// spare returns a writer that fails before it leaves less than [MinFreeBytes] on the disk of p.Dir.
+func (m *Maker) spare(p plan, to io.Writer) io.Writer {
+	return &sparingWriter{to: to, check: func(n int) error { return m.checkSpace(p, n) }}
 }
 
 // checkSpace returns an error unless n more bytes leave [MinFreeBytes] on the disk of p.Dir.
@@ -147,6 +174,7 @@ func (m *Maker) checkSpace(p plan, n int) error {
 	}
 	free, err := freeBytes(p.Dir)
 	switch {
+	case errors.Is(err, errors.ErrUnsupported): // only writing shows whether there is room
 	case err != nil:
 		return writeError(p.Folder, err)
 	case free < MinFreeBytes+uint64(n):

@@ -1,16 +1,25 @@
-// Package backup writes the irreplaceable contents of a data directory to one
-// encrypted file ([Maker]), and reads such a file ([Read]).
+// Package backup writes the irreplaceable contents of a data directory to an
+// encrypted file ([Maker]), and reads such a file ([Open], [Read]).
 //
 // A backup is an age file (age-encryption.org) encrypted to the user's root key.
 // Making one therefore needs no password and no user, and the recovery phrase
 // opens it. The plaintext is a version line followed by length-prefixed parts:
 //
-//	home     the owner, the time, and the node state that is not in records
-//	setting  a small value of the store with preferences, or the bank importer's memory
-//	records  a batch of records, in this node's order of admission
-//	photo    the bytes of one rendition
-//	file     one blob of an attached file; since version 2
-//	end      the device's signature over everything before it
+//	home        the owner, the time, and the node state that is not in records
+//	setting     a small value of the store with preferences, or the bank importer's memory
+//	records     a batch of records, in this node's order of admission
+//	photo       the bytes of one rendition
+//	file        one blob of an attached file; since version 2
+//	photo-list  the IDs of renditions that are stored beside the backup; since version 3
+//	file-list   the same for blobs of attached files
+//	end         the device's signature over everything before it
+//
+// A single backup contains its photos and attached files. Automatic backups only
+// list them, and share one copy of each in their directory:
+//
+//	coop-DATE-TIME.backup  a backup
+//	files/N/NAME           one blob, in an age file of its own; see [blobName]
+//	index.json             what the node needs to delete old files; see [index]
 //
 // A backup contains no signing key. Restoring it creates a new device, so
 // records that the old device signed after the backup cause no conflict.
@@ -32,8 +41,9 @@ import (
 // The first line of the plaintext is versionPrefix followed by the version.
 const (
 	versionPrefix = "coop/backup "
-	version       = "2"
 	oldVersion    = "1" // only read; it has no file parts and no large settings
+	singleVersion = "2" // of a single backup, which release 0.10 can read too
+	listVersion   = "3" // of an automatic backup
 )
 
 // BankMemory is the name of the one setting that must be restored with the store's SetLarge.
@@ -41,18 +51,21 @@ const BankMemory = "bank-memory"
 
 // Kinds of part.
 const (
-	partHeader  = "home"
-	partSetting = "setting"
-	partRecords = "records"
-	partPhoto   = "photo"
-	partFile    = "file"
-	partEnd     = "end"
+	partHeader    = "home"
+	partSetting   = "setting"
+	partRecords   = "records"
+	partPhoto     = "photo"
+	partFile      = "file"
+	partPhotoList = "photo-list"
+	partFileList  = "file-list"
+	partEnd       = "end"
 )
 
 const (
 	maxPartBytes    = 32 << 20  // the largest part is the bank importer's memory
 	maxBatchBytes   = 256 << 10 // ends a records part, which bounds memory use
 	maxBatchRecords = 1024      // records in one part
+	maxListedBlobs  = 4096      // blobs in one list part
 )
 
 // Header is the first part of a backup.
@@ -95,6 +108,13 @@ type photo struct {
 	Bytes []byte
 }
 
+// A listedBlob is an element of the value of a list part.
+type listedBlob struct {
+	_   struct{} `cbor:",toarray"`
+	ID  record.ID
+	Own bool // as in [photo]
+}
+
 // A writer writes the parts of a backup.
 type writer struct {
 	to  io.WriteCloser // encrypts
@@ -102,7 +122,7 @@ type writer struct {
 }
 
 // newWriter starts a backup that is encrypted to root.
-func newWriter(to io.Writer, root record.Key) (*writer, error) {
+func newWriter(to io.Writer, root record.Key, version string) (*writer, error) {
 	encrypted, err := bundle.Seal(to, []record.Key{root})
 	if err != nil {
 		return nil, err

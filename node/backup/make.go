@@ -29,11 +29,18 @@ type Maker struct {
 	DataDir    *keys.DataDir
 	Store      *store.Store
 	PhotoStore *photostore.Store
-	Files      *photostore.Store // the blobs of attached files, or nil
+	Files      *photostore.Store // the blobs of attached files
 	Settings   []string          // the names of the small values to include
 
 	// Trim has a function for each setting of which only a part belongs in a backup.
 	Trim map[string]func(value []byte) []byte
+
+	// Merged names the small values that a function of Trim merges into its setting.
+	Merged []string
+
+	// Distrust says why the data directory may be a copy or out of date, or returns nil.
+	// It runs in the event loop.
+	Distrust func() error
 
 	// Free replaces [files.Free] if it is not nil.
 	Free func(dir string) (uint64, error)
@@ -76,31 +83,40 @@ func (m *Maker) Wait() {
 
 // File writes a backup to a new file at path, which appears complete or not at
 // all.
-func (m *Maker) File(ctx context.Context, path string) (Held, error) {
-	made, err := m.file(ctx, path, func(to io.Writer) io.Writer { return to })
-	if err == nil {
-		m.recordLast(ctx, made)
-	}
-	return made, err
-}
-
-// file writes the file of [Maker.File] through the writer that wrap returns.
-func (m *Maker) file(ctx context.Context, path string, wrap func(io.Writer) io.Writer) (made Held, err error) {
-	if err := checkAbsent(path); err != nil {
-		return made, err
-	}
-	var refused error // already a reason, unlike an error from the disk
-	err = files.Replace(path, 0o600, func(to io.Writer) error {
-		if made, refused = m.write(ctx, wrap(namedWriter{to, path})); refused == nil {
-			refused = checkAbsent(path) // another file may have appeared meanwhile
-		}
-		return refused
+func (m *Maker) File(ctx context.Context, path string) (made Held, err error) {
+	err = createFile(path, func(to io.Writer) error {
+		made, err = m.writeSingle(ctx, to)
+		return err
 	})
 	if err != nil {
-		return made, cmp.Or(refused, writeError(path, err))
+		return made, err
 	}
 	_ = files.SyncDir(filepath.Dir(path)) // a USB drive may not support it
+	m.recordLast(ctx, made.Header)
 	return made, nil
+}
+
+// createFile is like [replaceFile], but fails if path exists.
+func createFile(path string, write func(io.Writer) error) error {
+	if err := checkAbsent(path); err != nil {
+		return err
+	}
+	return replaceFile(path, func(to io.Writer) error {
+		if err := write(to); err != nil {
+			return err
+		}
+		return checkAbsent(path) // another file may have appeared meanwhile
+	})
+}
+
+// replaceFile is like [files.Replace], and turns the disk's errors into reasons.
+func replaceFile(path string, write func(io.Writer) error) error {
+	var refused error // already a reason, unlike an error from the disk
+	err := files.Replace(path, 0o600, func(to io.Writer) error {
+		refused = write(namedWriter{to, path})
+		return refused
+	})
+	return cmp.Or(refused, writeError(path, err))
 }
 
 // checkAbsent returns an error unless path is free.
@@ -131,25 +147,30 @@ func writeError(path string, err error) error {
 	if err == nil {
 		return nil
 	}
-	if no := syscall.Errno(0); errors.As(err, &no) {
-		err = no
+	return reason.New("file/unwritten", path, withoutPath(err))
+}
+
+// withoutPath returns the system's error number in err, if it has one, and otherwise err.
+func withoutPath(err error) error {
+	if no, ok := errors.AsType[syscall.Errno](err); ok {
+		return no
 	}
-	return reason.New("file/unwritten", path, err)
+	return err
 }
 
 // Send writes a backup to a destination that the caller manages, such as a
 // browser download.
 func (m *Maker) Send(ctx context.Context, to io.Writer) error {
-	made, err := m.write(ctx, to)
+	made, err := m.writeSingle(ctx, to)
 	if err == nil {
-		m.recordLast(ctx, made)
+		m.recordLast(ctx, made.Header)
 	}
 	return err
 }
 
 // recordLast saves the description of a completed backup. If that fails, as on a
 // full disk, the backup is still good and the user is merely reminded too early.
-func (m *Maker) recordLast(ctx context.Context, made Held) {
+func (m *Maker) recordLast(ctx context.Context, made Header) {
 	_ = m.Do(ctx, func() error {
 		last := view.Backup{Time: made.Time, Records: made.Records}
 		if err := m.Store.SetSmall(lastName, record.Marshal(last)); err != nil {
@@ -160,39 +181,63 @@ func (m *Maker) recordLast(ctx context.Context, made Held) {
 	})
 }
 
-// write streams a backup, so its memory use does not grow with the number of
-// records.
-func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) {
-	var root record.Key
-	var settings [][]byte
+// A snapshot holds the parts of a backup that come from the event loop. The records are read from the store later.
+type snapshot struct {
+	header   Header
+	root     record.Key // the user's root key
+	settings [][]byte
+}
+
+// takeSnapshot fixes the contents of a backup. List the blobs afterwards: a blob is stored before the record that
+// names it, so none is then left out.
+func (m *Maker) takeSnapshot(ctx context.Context) (s snapshot, err error) {
 	var unknown, unread error
 	err = m.Look(ctx, func(v *view.View) {
-		made.Header, root, unknown = m.home(v)
-		settings, unread = m.settings()
+		s.header, s.root, unknown = m.home(v)
+		s.settings, unread = m.settings()
 	})
-	if err = errors.Join(err, unknown, unread); err != nil {
+	return s, errors.Join(err, unknown, unread)
+}
+
+// writeSingle writes a backup that contains its photos and attached files.
+func (m *Maker) writeSingle(ctx context.Context, to io.Writer) (made Held, err error) {
+	s, err := m.takeSnapshot(ctx)
+	if err != nil {
 		return made, err
 	}
-	w, err := newWriter(to, root)
-	if err == nil {
-		err = w.part(partHeader, record.Marshal(made.Header))
-	}
-	for i := 0; i < len(settings) && err == nil; i++ {
-		err = w.part(partSetting, settings[i])
-	}
-	if err == nil {
-		err = m.records(ctx, w, int(made.Records))
-	}
-	if err == nil {
-		made.Photos, err = writePhotoStore(ctx, w, partPhoto, m.PhotoStore)
-	}
-	if err == nil && m.Files != nil {
+	made.Header = s.header
+	err = m.write(ctx, to, s, singleVersion, func(w *writer) (err error) {
+		if made.Photos, err = writePhotoStore(ctx, w, partPhoto, m.PhotoStore); err != nil {
+			return err
+		}
 		_, err = writePhotoStore(ctx, w, partFile, m.Files)
+		return err
+	})
+	return made, err
+}
+
+// write streams a backup, so its memory use does not grow with the number of
+// records. It calls writeBlobs for the parts that follow the records.
+func (m *Maker) write(
+	ctx context.Context, to io.Writer, s snapshot, version string, writeBlobs func(*writer) error,
+) error {
+	w, err := newWriter(to, s.root, version)
+	if err == nil {
+		err = w.part(partHeader, record.Marshal(s.header))
+	}
+	for i := 0; i < len(s.settings) && err == nil; i++ {
+		err = w.part(partSetting, s.settings[i])
+	}
+	if err == nil {
+		err = m.records(ctx, w, int(s.header.Records))
+	}
+	if err == nil {
+		err = writeBlobs(w)
 	}
 	if err == nil {
 		err = w.end(m.DataDir.Device())
 	}
-	return made, err
+	return err
 }
 
 // home returns the first part and the user's root key.

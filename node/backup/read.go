@@ -35,11 +35,15 @@ type Into struct {
 type Held struct {
 	Header
 	Photos int
+
+	// Incomplete reports whether a blob that belongs beside the backup is missing or damaged.
+	Incomplete bool
 }
 
 // Read decrypts a backup with the user's root key and passes its parts to into.
 // The backup is complete and authentic only if Read returns nil, so the caller
-// must not rely on any part before then.
+// must not rely on any part before then. A backup that has blobs beside it must
+// be passed as a [*File].
 func Read(from io.Reader, root *record.Private, into Into) (held Held, err error) {
 	r, err := open(from, root)
 	if err != nil {
@@ -74,6 +78,12 @@ func Read(from io.Reader, root *record.Private, into Into) (held Held, err error
 			held.Photos++
 		case partFile:
 			err = readBlob(p.Value, into.File)
+		case partPhotoList:
+			var found int
+			found, err = held.readListed(p.Value, from, root, into.Photo)
+			held.Photos += found
+		case partFileList:
+			_, err = held.readListed(p.Value, from, root, into.File)
 		case partEnd:
 			return held, r.verifyEnd(p, held.Header, records, theirs)
 		default:
@@ -93,6 +103,35 @@ func readBlob(value []byte, into func(b []byte, own bool) error) error {
 	return into(p.Bytes, p.Own)
 }
 
+// readListed passes the blobs of a list part to into, and returns how many of them it has found.
+func (h *Held) readListed(
+	value []byte, from io.Reader, root *record.Private, into func(b []byte, own bool) error,
+) (found int, err error) {
+	var list []listedBlob
+	if err := record.Unmarshal(value, &list); err != nil {
+		return 0, reason.New(Damaged)
+	}
+	file, ok := from.(*File)
+	if !ok {
+		return 0, reason.New("backup/needs-folder")
+	}
+	for _, listed := range list {
+		b := loadBlob(file.dir, h.Network, listed.ID, root)
+		if b == nil {
+			h.Incomplete = true
+			continue
+		}
+		found++
+		if into == nil {
+			continue
+		}
+		if err := into(b, listed.Own); err != nil {
+			return found, err
+		}
+	}
+	return found, nil
+}
+
 // open starts decrypting and checks the version line.
 func open(from io.Reader, root *record.Private) (*reader, error) {
 	decrypted, err := bundle.Open(from, "", root)
@@ -110,7 +149,7 @@ func open(from io.Reader, root *record.Private) (*reader, error) {
 		return nil, reason.New(Damaged)
 	case !ours:
 		return nil, reason.New(None)
-	case of != version && of != oldVersion:
+	case of != oldVersion && of != singleVersion && of != listVersion:
 		return nil, reason.New(OtherVersion)
 	}
 	return r, nil

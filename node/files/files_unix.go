@@ -38,11 +38,17 @@ func Close(dir string, info fs.FileInfo) error {
 // Lock returns an advisory lock for the directory dir.
 func Lock(dir string) *flock.Flock { return flock.New(dir, flock.SetFlag(os.O_RDONLY)) }
 
-// Free returns the bytes available to this user on the disk that holds dir.
+// Free returns the bytes available to this user on the disk that holds dir. It returns [errors.ErrUnsupported]
+// for a disk that reports no size, as some network drives do.
 func Free(dir string) (uint64, error) {
 	var disk syscall.Statfs_t
-	err := syscall.Statfs(dir, &disk)
-	return uint64(disk.Bavail) * uint64(disk.Bsize), err
+	if err := syscall.Statfs(dir, &disk); err != nil {
+		return 0, err
+	}
+	if disk.Blocks == 0 {
+		return 0, errors.ErrUnsupported
+	}
+	return uint64(disk.Bavail) * uint64(disk.Bsize), nil
 }
 
 // SyncDir makes the entries of dir durable.

@@ -53,11 +53,16 @@ func Close(dir string, _ fs.FileInfo) error {
 // Lock returns an advisory lock for the directory dir, held on a file inside it.
 func Lock(dir string) *flock.Flock { return flock.New(filepath.Join(dir, "lock")) }
 
-// Free returns the bytes available to this user on the disk that holds dir.
+// Free returns the bytes available to this user on the disk that holds dir. It returns [errors.ErrUnsupported]
+// for a disk that reports no size, as some network drives do.
 func Free(dir string) (free uint64, err error) {
+	var total uint64
 	name, err := windows.UTF16PtrFromString(dir)
 	if err == nil {
-		err = windows.GetDiskFreeSpaceEx(name, &free, nil, nil)
+		err = windows.GetDiskFreeSpaceEx(name, &free, &total, nil)
+	}
+	if err == nil && total == 0 {
+		err = errors.ErrUnsupported
 	}
 	return free, err
 }

@@ -2,12 +2,17 @@ package service_test
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
+	"time"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/node/backup"
 	"coop/node/keys"
@@ -25,6 +30,8 @@ type backedUp struct {
 
 func newBackedUp(t *testing.T) backedUp {
 	b := backedUp{nodetest.Found(t, nodetest.NewStreet(), "Ana"), t, t.TempDir()}
+	year, month, today := b.Now().Date()
+	b.Sleep(time.Date(year, month, today+1, 12, 0, 0, 0, time.Local).Sub(b.Now())) // so that no test passes midnight
 	b.must(b.Backups.ChooseFolder(t.Context(), b.folder))
 	return b
 }
@@ -36,18 +43,60 @@ func (b backedUp) must(err error) {
 	}
 }
 
-// files returns the paths of all files in the folder's directories.
-func (b backedUp) files() []string {
-	paths, err := filepath.Glob(filepath.Join(b.folder, "*", "*"))
+func (b backedUp) glob(pattern string) []string {
+	paths, err := filepath.Glob(filepath.Join(b.folder, "*", pattern))
 	b.must(err)
 	return paths
 }
 
-// nextDay makes a change, and tries the next day's backup.
-func (b backedUp) nextDay() error {
+// files returns the paths of the backups in the folder's directories, including unfinished ones.
+func (b backedUp) files() []string { return b.glob("*.backup*") }
+
+// blobs returns the paths of the photos and attached files beside them.
+func (b backedUp) blobs() []string { return b.glob("files/*/*") }
+
+func (b backedUp) latest() string { return b.Backups.Auto().Latest }
+
+// changeAfter makes a change, and tries a backup after a pause.
+func (b backedUp) changeAfter(pause time.Duration) error {
 	b.Offers("Soup")
-	b.Sleep(day + day/10)
+	b.Sleep(pause)
 	return b.Backups.WriteIfDue(b.t.Context())
+}
+
+func (b backedUp) nextDay() error { return b.changeAfter(day) }
+
+// restore restores the backup or the folder at path on a new computer.
+func (b backedUp) restore(path string) (*nodetest.House, backup.Held) {
+	b.t.Helper()
+	f, err := backup.Open(path)
+	b.must(err)
+	defer f.Close()
+	restored, held, err := nodetest.TryRestore(b.t, nodetest.NewStreet(), f, b.Phrase(), "desk")
+	b.must(err)
+	return restored, held
+}
+
+// unplug takes the folder's drive away, and leaves an empty mount point.
+func (b backedUp) unplug() (plugIn func()) {
+	drive := filepath.Join(b.t.TempDir(), "drive")
+	b.must(os.Rename(b.folder, drive))
+	b.must(os.Mkdir(b.folder, 0o700))
+	return func() {
+		b.must(os.Remove(b.folder))
+		b.must(os.Rename(drive, b.folder))
+	}
+}
+
+func (b backedUp) wantUnsaved(want int) {
+	b.t.Helper()
+	got := nodetest.Ask(b.House, func(v *view.View) int {
+		changes, _ := computer.ChangesInNoBackup(v)
+		return changes
+	})
+	if got != want {
+		b.t.Errorf("%d changes are in no backup, want %d", got, want)
+	}
 }
 
 func (b backedUp) wantFiles(want ...string) {
@@ -69,86 +118,177 @@ func wantBackupAdvice(t *testing.T, h *nodetest.House, want string) {
 	}
 }
 
-func TestAutoBackupIsDailyAndKeepsTwo(t *testing.T) {
+func TestAutoBackupFollowsChangesWithinMinutes(t *testing.T) {
 	b := newBackedUp(t)
-	first := b.Backups.Auto().Latest
+	first := b.latest()
 	b.Sleep(9 * day)
 	b.must(b.Backups.WriteIfDue(t.Context()))
-	b.Offers("Bread")
-	b.must(b.Backups.WriteIfDue(t.Context()))
-	b.wantFiles(first) // nothing had changed at that day's check
+	b.wantFiles(first) // nothing has changed
 	wantBackupAdvice(t, b.House, "")
 
-	b.must(b.nextDay())
-	second := b.Backups.Auto().Latest
-	b.Reopen()
-	b.must(b.nextDay())
-	third := b.Backups.Auto().Latest
-	b.wantFiles(second, third)
+	b.must(b.changeAfter(0))
+	b.wantUnsaved(0)
+	b.must(b.changeAfter(0))
+	b.wantUnsaved(1) // the last backup is too recent for another
+	b.must(b.changeAfter(backup.Interval))
+	b.wantUnsaved(0)
 
-	saved, err := os.ReadFile(third)
-	b.must(err)
-	restored := nodetest.Restore(t, nodetest.NewStreet(), saved, b.Phrase(), "desk")
+	kept := b.files()
+	restored, _ := b.restore(b.folder)
 	if n := restored.See().State.Listings.Len(); n != 3 {
 		t.Errorf("the latest backup has %d listings, want 3", n)
 	}
 	restored.Sleep(2 * day)
 	b.must(restored.Backups.WriteIfDue(t.Context()))
-	b.wantFiles(second, third) // nobody has chosen that folder on the new computer
+	b.wantFiles(kept...) // nobody has chosen that folder on the new computer
 	wantBackupAdvice(t, restored, "backup-folder/choose")
 
 	b.must(b.Backups.TurnOff(t.Context()))
 	b.must(b.nextDay())
-	b.wantFiles(second, third)
+	b.must(b.BackUpBeforeClosing(t.Context()))
+	b.wantFiles(kept...)
+}
+
+func TestAutoBackupIsWrittenWhenItsDriveAppears(t *testing.T) {
+	b := newBackedUp(t)
+	plugIn := b.unplug()
+	b.must(b.changeAfter(0))
+	b.wantUnsaved(1)
+	plugIn()
+	b.must(b.Backups.WriteIfDue(t.Context()))
+	b.wantUnsaved(0)
+}
+
+func TestLastBackupIsWrittenAlsoJustAfterAReboot(t *testing.T) {
+	b := newBackedUp(t)
+	b.Offers("Soup")
+	b.must(b.BackUpBeforeClosing(t.Context()))
+	b.wantUnsaved(0)
+
+	b.Offers("Bread")
+	b.Close()
+	t.Setenv("XDG_RUNTIME_DIR", t.TempDir()) // a reboot empties it
+	b.Reopen()
+	b.must(b.BackUpBeforeClosing(t.Context()))
+	b.wantUnsaved(0)
+}
+
+func TestOlderBackupsStayForThirtyDays(t *testing.T) {
+	b := newBackedUp(t)
+	b.must(b.changeAfter(time.Hour))
+	lastOfFirstDay := b.latest()
+	b.must(b.nextDay())
+	b.must(b.changeAfter(time.Hour))
+	b.must(b.changeAfter(time.Hour))
+	previous := b.latest()
+	b.Reopen()
+	b.must(b.changeAfter(time.Hour))
+	b.wantFiles(lastOfFirstDay, previous, b.latest())
+
+	// Nothing changes any more.
+	b.Sleep(28 * day)
+	b.must(b.Backups.WriteIfDue(t.Context()))
+	b.wantFiles(lastOfFirstDay, previous, b.latest())
+	b.Sleep(day)
+	b.must(b.Backups.WriteIfDue(t.Context()))
+	b.wantFiles(previous, b.latest())
+	b.Sleep(99 * day)
+	b.must(b.Backups.WriteIfDue(t.Context()))
+	b.wantFiles(b.latest())
+}
+
+func TestOldBackupsAreDeletedFromAFolderThatIsChosenAgain(t *testing.T) {
+	b := newBackedUp(t)
+	b.must(b.Backups.ChooseFolder(t.Context(), t.TempDir()))
+	b.Sleep(31 * day)
+	b.must(b.Backups.ChooseFolder(t.Context(), b.folder))
+	b.wantFiles(b.latest())
+}
+
+func TestOldBackupThatCannotBeReadIsStillDeleted(t *testing.T) {
+	b := newBackedUp(t)
+	first := b.latest()
+	b.must(os.Remove(first))
+	b.must(os.Symlink("nowhere", first)) // it is listed and cannot be opened, like a file that is only in the cloud
+	b.must(b.nextDay())
+	b.must(b.changeAfter(29*day + time.Hour))
+	if slices.Contains(b.files(), first) {
+		t.Error("the backup was forgotten")
+	}
+}
+
+func TestAutomaticBackupsOfRelease010AreKeptAndThenDeleted(t *testing.T) {
+	b := newBackedUp(t)
+	dir := filepath.Dir(b.latest())
+	b.must(os.RemoveAll(dir))
+	b.must(os.Mkdir(dir, 0o700))
+	old := filepath.Join(dir, "coop-2026-12-24-120000.backup")
+	single := b.Backup()
+	b.must(os.WriteFile(old, single, 0o600))
+	plan, err := json.Marshal(map[string]any{
+		"folder": b.folder, "dir": dir, "writing": "", "current": b.Now(),
+		"kept": []any{map[string]any{
+			"name": filepath.Base(old), "sum": record.ID(sha256.Sum256(single)), "time": b.Now(), "records": 1,
+		}},
+	})
+	b.must(err)
+	b.must(b.Store.SetSmall("backup-folder", plan))
+	b.Reopen()
+	b.restore(b.folder)
+
+	b.must(b.nextDay())
+	second := b.latest()
+	b.wantFiles(old, second)
+	b.must(b.changeAfter(29*day + time.Hour))
+	b.wantFiles(second, b.latest())
 }
 
 func TestAutoBackupReplacesADeletedOne(t *testing.T) {
 	b := newBackedUp(t)
-	b.must(os.Remove(b.Backups.Auto().Latest))
+	b.must(os.Remove(b.latest()))
 	b.Sleep(2 * day)
 	b.must(b.Backups.WriteIfDue(t.Context()))
-	b.wantFiles(b.Backups.Auto().Latest)
+	b.wantFiles(b.latest())
 }
 
 func TestAutoBackupDeletesNeitherForeignFilesNorTheLastGoodOne(t *testing.T) {
 	b := newBackedUp(t)
-	good := b.Backups.Auto().Latest
-	foreign := filepath.Join(filepath.Dir(good), "coop-2001-01-01-000000.backup")
+	overwritten := b.latest()
+	b.must(os.WriteFile(overwritten, []byte("a letter"), 0o600))
+	foreign := filepath.Join(filepath.Dir(overwritten), "coop-2001-01-01-000000.backup")
 	b.must(os.WriteFile(foreign, []byte("someone else's"), 0o600))
 	b.must(b.nextDay())
-	overwritten := b.Backups.Auto().Latest
-	b.must(os.WriteFile(overwritten, []byte("a letter"), 0o600))
+	good := b.latest()
+
+	b.Backups.Free = func(string) (uint64, error) { return 0, nil }
+	nodetest.Refuse(t, b.changeAfter(31*day), "backup-folder/full")
+	b.wantFiles(foreign, overwritten, good)
+	b.Backups.Free = nil
 	b.must(b.nextDay())
-	third := b.Backups.Auto().Latest
-	b.wantFiles(foreign, good, overwritten, third)
-	b.must(b.nextDay())
-	b.wantFiles(foreign, overwritten, third, b.Backups.Auto().Latest)
+	b.wantFiles(foreign, overwritten, b.latest())
 }
 
 func TestAutoBackupSparesAnEmptyMountPoint(t *testing.T) {
 	b := newBackedUp(t)
-	drive := filepath.Join(t.TempDir(), "drive")
-	b.must(os.Rename(b.folder, drive))
-	b.must(os.Mkdir(b.folder, 0o700))
+	plugIn := b.unplug()
 	nodetest.Refuse(t, b.nextDay(), "backup-folder/absent")
 	if entries, _ := os.ReadDir(b.folder); len(entries) > 0 {
 		t.Errorf("the mount point has %v", entries)
 	}
 	wantBackupAdvice(t, b.House, "")
-	b.Sleep(6 * day)
+	b.Sleep(7 * day)
 	wantBackupAdvice(t, b.House, "backup-folder/failing")
 	b.Reopen()
 	wantBackupAdvice(t, b.House, "backup-folder/late")
 
-	b.must(os.Remove(b.folder))
-	b.must(os.Rename(drive, b.folder))
+	plugIn()
 	b.must(b.Backups.WriteIfDue(t.Context()))
 	wantBackupAdvice(t, b.House, "")
 }
 
 func TestAutoBackupLeavesSpaceOnItsDisk(t *testing.T) {
 	b := newBackedUp(t)
-	first := b.Backups.Auto().Latest
+	first := b.latest()
 	b.Backups.Free = func(string) (uint64, error) { return backup.MinFreeBytes + 100, nil }
 	nodetest.Refuse(t, b.nextDay(), "backup-folder/full")
 	b.wantFiles(first)
@@ -160,9 +300,16 @@ func TestAutoBackupLeavesSpaceOnItsDisk(t *testing.T) {
 	}
 }
 
+func TestAutoBackupUsesADriveThatReportsNoSize(t *testing.T) {
+	b := newBackedUp(t)
+	b.Backups.Free = func(string) (uint64, error) { return 0, errors.ErrUnsupported }
+	b.must(b.nextDay())
+	b.wantUnsaved(0)
+}
+
 func TestAutoBackupAvoidsTheDataAndSyncFolders(t *testing.T) {
 	b := newBackedUp(t)
-	first := b.Backups.Auto().Latest
+	first := b.latest()
 	link := filepath.Join(t.TempDir(), "link")
 	b.must(os.Symlink(b.DataDir.StoreDir(), link))
 	nodetest.Refuse(t, b.Backups.ChooseFolder(t.Context(), link), "backup-folder/in-data")
@@ -176,7 +323,7 @@ func TestAutoBackupAvoidsTheDataAndSyncFolders(t *testing.T) {
 
 func TestCopiedDataFolderWritesNoBackup(t *testing.T) {
 	b := newBackedUp(t)
-	first := b.Backups.Auto().Latest
+	first := b.latest()
 	saved, err := os.ReadFile(first)
 	b.must(err)
 	b.Offers("Soup")

@@ -77,7 +77,7 @@ func TestBackupMustBeSignedByOwnDevice(t *testing.T) {
 	}), root)
 	nodetest.Refuse(t, err, backup.Foreign)
 
-	_, err = readBackup(reseal(t, ana, root, "3", as), root)
+	_, err = readBackup(reseal(t, ana, root, "4", as), root)
 	nodetest.Refuse(t, err, backup.OtherVersion)
 }
 

@@ -84,7 +84,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 		{newcomer, "/join", "look", "code=x", "code"},
 		{newcomer, "/join", "scan", "", "picture"},
 		{newcomer, "/join", "", "as=A,B&code=" + ana.Code(0), "as"},
-		{newcomer, "/restore", "", "", "backup"},
+		{newcomer, "/restore", "", "", "backup-path"},
 		{newcomer, "/found", "", "name=Choir&as=Jo&iso=own", "own"},
 		{member, "/invites", "drive", "drive=x&code=" + ana.Code(0), "drive"},
 		{member, "/invites", "", "uses=x", "uses"},

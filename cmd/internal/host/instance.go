@@ -76,6 +76,7 @@ func (h *Host) start(
 			i.Close()
 		}
 	}()
+	i.startBackups()
 	if i.ui, err = serveUI(f.dataDir); err != nil {
 		return nil, err
 	}
@@ -96,7 +97,6 @@ func (h *Host) start(
 		return nil, err
 	}
 	i.startReminders()
-	i.startBackups()
 	sharedFolder, err := i.startSharedFolder(network.Folder)
 	if err != nil {
 		return nil, err

@@ -5,6 +5,7 @@ import (
 	"io"
 	"sync"
 
+	"coop/node/backup"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/ui/api"
@@ -90,14 +91,15 @@ func (s *setup) Join(ctx context.Context, in start.JoinAs) error {
 	return s.fill(ctx, s.host.joiner(in))
 }
 
-func (s *setup) Restore(ctx context.Context, from io.Reader, words string) error {
-	return s.complete(ctx, func() error {
-		_, err := start.Restore(s.dataDir, from, words, "")
+func (s *setup) Restore(ctx context.Context, from io.Reader, words string) (held backup.Held, err error) {
+	err = s.complete(ctx, func() error {
+		held, err = start.Restore(s.dataDir, from, words, "")
 		if err == nil {
 			start.LoanPhrase(s.dataDir)
 		}
 		return err
 	})
+	return held, err
 }
 
 func (s *setup) fill(ctx context.Context, fill Filler) error {

@@ -130,7 +130,7 @@ func replaceFile(path string, write func(io.Writer) error) error {
 // successor.
 func RoomForPhotos(dir string) int64 {
 	free, err := files.Free(dir)
-	if err != nil || free == 0 { // some network file systems always report 0
+	if err != nil {
 		return math.MaxInt64
 	}
 	return int64(free / 2)

@@ -28,15 +28,8 @@ var historyDir = flag.String("history", "", "keep the data folders of BenchmarkT
 // under [earlierRules].
 func BenchmarkTargetHistory(b *testing.B) {
 	kept := cmp.Or(*historyDir, b.TempDir())
-	history := func(b *testing.B, rules int64) string {
-		source := filepath.Join(kept, fmt.Sprint("rules-", rules))
-		if _, err := os.Stat(source); err != nil {
-			writeHistory(b, source, rules)
-		}
-		return source
-	}
 	b.Run("export", func(b *testing.B) {
-		source := history(b, earlierRules)
+		source := keptHistory(b, kept, earlierRules)
 		for b.Loop() {
 			l := newLab(b, only(current))
 			l.copyHistory(source, "ana")
@@ -45,7 +38,7 @@ func BenchmarkTargetHistory(b *testing.B) {
 	})
 	for _, rules := range []int64{earlierRules, member.Rules} {
 		b.Run(fmt.Sprint("rules-", rules), func(b *testing.B) {
-			source := history(b, rules)
+			source := keptHistory(b, kept, rules)
 			for b.Loop() {
 				l := newLab(b, only(current))
 				l.copyHistory(source, "ana")
@@ -61,6 +54,15 @@ func BenchmarkTargetHistory(b *testing.B) {
 			}
 		})
 	}
+}
+
+// keptHistory returns the data folder of [writeHistory] in dir, and writes it unless an earlier run has.
+func keptHistory(b *testing.B, dir string, rules int64) string {
+	source := filepath.Join(dir, fmt.Sprint("rules-", rules))
+	if _, err := os.Stat(source); err != nil {
+		writeHistory(b, source, rules)
+	}
+	return source
 }
 
 // copyHistory copies a data folder, and allows the copy to sign.

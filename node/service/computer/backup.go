@@ -7,6 +7,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
+	"coop/node/service/peers"
 	"coop/node/view"
 )
 
@@ -62,6 +63,16 @@ func CheckAutoBackup(v *view.View) error {
 		return reason.New("backup-folder/phrase-first")
 	}
 	return nil
+}
+
+// ChangesInNoBackup returns how many changes have arrived since the latest backup, whether automatic or not. It
+// reports false if this device has made none.
+func ChangesInNoBackup(v *view.View) (changes int, hasBackup bool) {
+	saved := max(int(v.Backup.Records), v.AutoBackup.Records)
+	if saved == 0 {
+		return 0, false
+	}
+	return peers.CountChanges(v, saved), true
 }
 
 // lateAutoBackup returns a warning if the folder has lacked changes for [maxAutoBackupAge], or nil.

@@ -224,3 +224,14 @@ func HeldAsOf(v *view.View, devices []record.Key) time.Time {
 func isAutomatic(kind string) bool {
 	return kind == coop.KindAck || kind == proposal.KindClose || coop.IsAutomatic(kind)
 }
+
+// CountChanges returns how many of the records from a position on, in order of arrival, are not automatic.
+func CountChanges(v *view.View, from int) (n int) {
+	h := v.Coop.History()
+	for i := from; i < h.Len(); i++ {
+		if !isAutomatic(h.At(history.Ref(i)).Kind) {
+			n++
+		}
+	}
+	return n
+}

@@ -29,6 +29,9 @@ type (
 		Time     time.Time `json:"time"` // when it was made
 		Records  int       `json:"records"`
 		Photos   int       `json:"photos"`
+
+		// whether photos or attached files that belong beside an automatic backup were missing or damaged
+		Incomplete bool `json:"incomplete,omitempty"`
 	}
 )
 
@@ -36,9 +39,12 @@ type (
 func BackupOf(h backup.Held) BackupResponse {
 	return BackupResponse{
 		ID: h.Coop, Name: h.CoopName, Person: h.Person, Computer: h.Computer, Time: time.UnixMilli(h.Time).UTC(),
-		Records: int(h.Records), Photos: h.Photos,
+		Records: int(h.Records), Photos: h.Photos, Incomplete: h.Incomplete,
 	}
 }
+
+// DaysOld returns the age of a backup in whole days.
+func (b BackupResponse) DaysOld(now time.Time) int { return int(now.Sub(b.Time) / (24 * time.Hour)) }
 
 func writeBackup(ctx context.Context, s *api.Server, q BackupRequest) (BackupResponse, error) {
 	made, err := s.Node.Backups.File(ctx, q.File)

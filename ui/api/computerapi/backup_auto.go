@@ -40,6 +40,9 @@ type (
 		Problem  *api.Localized `json:"problem,omitempty"`  // why the latest attempt has failed
 		Asked    bool           `json:"asked"`              // whether the user is being asked to choose a folder
 		Obstacle *api.Localized `json:"obstacle,omitempty"` // why no folder can be chosen yet
+
+		// the number of changes that are in no backup yet, automatic or not; absent if this computer has made none
+		Unsaved *int `json:"unsaved,omitempty"`
 	}
 )
 
@@ -51,6 +54,9 @@ func describeAutoBackup(pr *api.Presenter, _ api.Nothing) (AutoBackupResponse, e
 	}
 	if auto.Folder != "" {
 		out.Written = api.OptionalTime(auto.Written.UnixMilli())
+	}
+	if changes, hasBackup := computer.ChangesInNoBackup(pr.View); hasBackup {
+		out.Unsaved = &changes
 	}
 	if auto.SameDisk {
 		out.Warning = pr.Localize(reason.New("backup-folder/same-disk"))

@@ -3,7 +3,6 @@ package computer
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"github.com/spf13/cobra"
@@ -59,7 +58,7 @@ func verifyBackupCmd(t *cli.Terminal) *cobra.Command {
 		Long: `Reads the whole backup and shows its owner, date and contents. Nothing is changed.
 Asks for your recovery phrase if it is not stored on this computer.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			return openBackup(t, a[0], func(f *os.File) error {
+			return openBackup(a[0], func(f *backup.File) error {
 				phrase, here, err := backupPhrase(t, c.Context(), words)
 				if err != nil {
 					return err
@@ -74,6 +73,9 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 				if err != nil {
 					return err
 				}
+				if held.Incomplete {
+					return reason.New("backup/incomplete")
+				}
 				out := computerapi.BackupOf(held)
 				return t.PrintResult(out, func() { printBackup(t, out) })
 			})
@@ -83,11 +85,11 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 	return c
 }
 
-// openBackup calls read with the open file. A file that cannot be opened is a usage error.
-func openBackup(t *cli.Terminal, path string, read func(*os.File) error) error {
-	f, err := os.Open(path)
+// openBackup calls read with the backup at path, or with the latest in that folder.
+func openBackup(path string, read func(*backup.File) error) error {
+	f, err := backup.Open(path)
 	if err != nil {
-		return cli.UsageError("%v", err)
+		return err
 	}
 	defer f.Close()
 	return read(f)
@@ -126,10 +128,12 @@ func restoreBackupCmd(t *cli.Terminal) *cobra.Command {
 		Use: "restore FILE", Short: "Restore a backup", Args: cli.Args(cobra.ExactArgs(1)),
 		Long: `Restores a backup into an empty data folder, using your recovery phrase. This computer
 becomes a new device of yours and gets newer changes when it next syncs. The original
-device keeps working. If it is lost, remove it with "coop device remove".`,
+device keeps working. If it is lost, remove it with "coop device remove".
+
+FILE can also be a folder of automatic backups, of which the latest is restored.`,
 		Example: "coop backup restore /media/usb/willow.backup",
 		RunE: func(c *cobra.Command, a []string) error {
-			return openBackup(t, a[0], func(f *os.File) error {
+			return openBackup(a[0], func(f *backup.File) error {
 				return restoreBackup(t, c.Context(), f, words, device)
 			})
 		},
@@ -139,7 +143,7 @@ device keeps working. If it is lost, remove it with "coop device remove".`,
 	return c
 }
 
-func restoreBackup(t *cli.Terminal, ctx context.Context, f *os.File, words, device string) error {
+func restoreBackup(t *cli.Terminal, ctx context.Context, f *backup.File, words, device string) error {
 	held, err := restoreIntoHome(t, ctx, f, words, device)
 	if err != nil {
 		return err
@@ -163,6 +167,12 @@ func restoreBackup(t *cli.Terminal, ctx context.Context, f *os.File, words, devi
 	out := computerapi.BackupOf(held)
 	return t.PrintResult(out, func() {
 		t.Note("✓ restored %s (backed up %s): %s", out.Name, t.When(out.Time), describeBackup(t, out))
+		if days := out.DaysOld(t.Now()); days > 0 {
+			t.Note(cli.Pluralize(days, "! the backup is %d day old", "! the backup is %d days old"), days)
+		}
+		if out.Incomplete {
+			t.Warn(&t.Localize(reason.New("backup/incomplete")).Localized)
+		}
 		switch {
 		case plan.Old != nil:
 			offerTakeOver(t, ctx, *plan.Old)
@@ -178,7 +188,7 @@ func restoreBackup(t *cli.Terminal, ctx context.Context, f *os.File, words, devi
 
 // restoreIntoHome restores a backup into the data folder, which must be empty.
 func restoreIntoHome(
-	t *cli.Terminal, ctx context.Context, f *os.File, words, device string,
+	t *cli.Terminal, ctx context.Context, f *backup.File, words, device string,
 ) (held backup.Held, err error) {
 	dir, err := t.HomeDir()
 	if err != nil {

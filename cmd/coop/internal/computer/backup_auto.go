@@ -14,9 +14,9 @@ func autoBackupCmd(t *cli.Terminal) *cobra.Command {
 	var in computerapi.SetAutoBackupRequest
 	c := &cobra.Command{
 		Use: "auto [FOLDER]", Short: "Set up or show automatic backups", Args: cli.Args(cobra.MaximumNArgs(1)),
-		Long: `Writes a backup to FOLDER now, and then daily while Coop runs, if anything has changed.
-The latest two are kept. Choose a folder on another disk, and write down your recovery
-phrase first, because only it opens a backup. Without a folder, shows the current state.`,
+		Long: `Writes a backup to FOLDER now, then within minutes of a change while Coop runs, and when it
+stops. Older backups stay for 30 days. Choose a folder on another disk, and write down your
+recovery phrase first, because only it opens a backup. Without a folder, shows the current state.`,
 		Example: "coop backup auto /media/usb",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			show := func(out computerapi.AutoBackupResponse) { printAutoBackup(t, out) }
@@ -41,6 +41,9 @@ func printAutoBackup(t *cli.Terminal, out computerapi.AutoBackupResponse) {
 		return
 	}
 	t.PrintFields("folder", out.Folder, "backup", out.Latest, "created", t.OptionalTime(out.Written))
+	if n := out.Unsaved; n != nil && *n > 0 {
+		t.Note(cli.Pluralize(*n, "  %d change is not in a backup yet", "  %d changes are not in a backup yet"), *n)
+	}
 	t.Warn(out.Problem)
 	t.Warn(out.Warning)
 }

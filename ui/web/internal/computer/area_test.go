@@ -13,6 +13,7 @@ func TestPages(t *testing.T) {
 	tier.Long(t)
 	tier.Pages(t)
 	webtest.CheckEveryPage(t, computer.Area, webtest.PageGroups{
+		"backup":    backupPages,
 		"first":     startPages,
 		"homes":     accountPages,
 		"hosting":   hostingPages,

@@ -17,6 +17,8 @@ var startSubject = kit.Subject{
 	Tab: kit.NoTab,
 	ErrorFields: kit.ErrorFields{
 		"backup": {"backup"}, "code": {"code"}, "coop/name": {"name"}, "join/no-name": {"as"},
+		"backup/needs-folder": {"backup-path"}, "backup/none-in-folder": {"backup-path"},
+		"backup/not-chosen": {"backup-path"}, "backup/several": {"backup-path"}, "backup/unopened": {"backup-path"},
 		"nouns": {"several", "own"}, "unit": {"own", "unit"},
 	},
 	StreamedFields:  map[string]string{"/restore": "backup"},

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"coop/node"
+	"coop/node/backup"
 	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/api/allapi"
@@ -222,7 +223,7 @@ func (s *Server) Handle(serve func(*Request)) http.Handler {
 type Beginner interface {
 	Found(context.Context, start.FoundAs) error
 	Join(context.Context, start.JoinAs) error
-	Restore(ctx context.Context, backup io.Reader, words string) error
+	Restore(ctx context.Context, from io.Reader, words string) (backup.Held, error)
 }
 
 // Begin makes the server show the welcome pages, whose forms call b, until [Server.Attach] gives it a node.

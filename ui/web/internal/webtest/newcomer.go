@@ -9,6 +9,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
+	"coop/node/backup"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/ui/api"
@@ -18,7 +19,7 @@ import (
 type testBeginner struct {
 	*User
 	street *nodetest.Street
-	peer   *nodetest.House // the node that a new one connects to
+	peer   *nodetest.House // the node that a new one connects to, or nil
 }
 
 // NewBeginner returns a user with an empty data folder, who can found a co-op or join that of peer.
@@ -41,7 +42,9 @@ func (b testBeginner) validate(setUp func(*keys.DataDir) (string, error)) error 
 
 func (b testBeginner) attach(h *nodetest.House) {
 	b.Server.Attach(h.Node, api.Process{})
-	b.street.Meet(b.peer, h)
+	if b.peer != nil {
+		b.street.Meet(b.peer, h)
+	}
 }
 
 func (b testBeginner) Found(_ context.Context, in start.FoundAs) error {
@@ -63,12 +66,11 @@ func (b testBeginner) Join(_ context.Context, in start.JoinAs) error {
 	return err
 }
 
-func (b testBeginner) Restore(_ context.Context, backup io.Reader, words string) error {
-	file, err := io.ReadAll(backup)
+func (b testBeginner) Restore(_ context.Context, from io.Reader, words string) (backup.Held, error) {
+	restored, held, err := nodetest.TryRestore(b.TB, b.street, from, words, "new computer")
 	if err == nil {
-		restored := nodetest.Restore(b.TB, b.street, file, words, "new computer")
 		start.LoanPhrase(restored.DataDir)
 		b.attach(restored)
 	}
-	return err
+	return held, err
 }
