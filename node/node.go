@@ -25,7 +25,6 @@ import (
 	"coop/node/live"
 	"coop/node/photos"
 	"coop/node/prefs"
-	"coop/node/reminder"
 	"coop/node/rollback"
 	"coop/node/seal"
 	"coop/node/service/computer"
@@ -87,7 +86,7 @@ type Node struct {
 
 	// The loop owns the following fields, except where noted.
 	commits          commitPipeline
-	broken           error                           // why the node has stopped writing for good, or nil
+	broken           error                           // why the node has stopped writing, or nil; see [Node.fail]
 	joins            map[record.Key]view.PendingJoin // pending join and recovery requests, by device
 	refusals         *refusals
 	verificationCode func() string // returns the verification code of this device's own request
@@ -137,7 +136,7 @@ type Node struct {
 
 	Reminders *Reminders
 
-	Outbox *outbox.Box // the baskets and votes that wait until a phone may sign
+	Outbox *outbox.Box // the commands that wait until a phone may sign
 
 	Writing     *live.Hub // the texts that are being written live; safe for concurrent use
 	writingHost writingHost
@@ -174,13 +173,9 @@ func Open(cfg Config) (*Node, error) {
 		return nil, reason.New("home/two-coops")
 	}
 	rc, err := n.replicaConfig()
-	if err == nil {
-		rc.Doubts, err = n.loadDoubts()
-	}
 	if err != nil {
 		return nil, err
 	}
-	rc.LeaderWait = n.tellers.leaderWait
 	n.replica = replica.New(rc)
 	n.snapshots.Resume(n.replica, cfg.Now())
 	if err := n.catchUnreadable(n.loadFileRequests); err != nil {
@@ -260,13 +255,7 @@ func loadNode(cfg Config) (*Node, error) {
 	n.files, errFiles = loadFileSync(cfg.Store)
 	n.photos, errPhotos = photos.Open(cfg.DataDir.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if errPhotos == nil {
-		n.Backups = &backup.Maker{DataDir: cfg.DataDir, Store: cfg.Store, PhotoStore: n.photos.Store(),
-			Look: n.Read, Do: n.do,
-			Stopped: n.stopped, Files: n.photos.Attachments.Store(),
-			Settings: append([]string{bankMemoryName, remindersName}, prefs.Names...),
-			Trim: map[string]func([]byte) []byte{
-				remindersName: reminder.ForBackup, bankMemoryName: n.bankMemoryForBackup,
-			}}
+		n.Backups = n.newBackupMaker()
 		errPhotos = n.Backups.Read()
 	}
 	return n, errors.Join(n.rollback.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles,

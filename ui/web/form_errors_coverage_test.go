@@ -35,7 +35,7 @@ var actionsWithoutInput = []string{
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
 	"/settings/reminders desktop", "/settings/reminders push",
 	"/requests/{id} decline", "/requests/{id} forget", "/sales accept", "/orders/{id} discard",
-	"/decisions/{id} discard", "/jobs/{id}/{day} told",
+	"/decisions/{id} discard", "/jobs/{id}/{day} told", "/jobs/{id}/{day} discard",
 	"/books/opening edit", // it only shows the form again
 	"/sync/others sign", "/sync/connect ", "/messages/{id} mute",
 	"/network/setup invite", "/network/setup refuse",
@@ -84,7 +84,7 @@ func TestRejectedFormsMarkTheWrongField(t *testing.T) {
 		{newcomer, "/join", "look", "code=x", "code"},
 		{newcomer, "/join", "scan", "", "picture"},
 		{newcomer, "/join", "", "as=A,B&code=" + ana.Code(0), "as"},
-		{newcomer, "/restore", "", "", "backup"},
+		{newcomer, "/restore", "", "", "backup-path"},
 		{newcomer, "/found", "", "name=Choir&as=Jo&iso=own", "own"},
 		{member, "/invites", "drive", "drive=x&code=" + ana.Code(0), "drive"},
 		{member, "/invites", "", "uses=x", "uses"},

@@ -13,10 +13,12 @@ func TestPages(t *testing.T) {
 	tier.Long(t)
 	tier.Pages(t)
 	webtest.CheckEveryPage(t, computer.Area, webtest.PageGroups{
+		"backup":    backupPages,
 		"first":     startPages,
 		"homes":     accountPages,
 		"hosting":   hostingPages,
 		"no-access": noAccessPages,
+		"outbox":    outboxPages,
 		"phone":     phonePages,
 		"reminders": reminderPages,
 		"reversals": reversalPages,
