@@ -34,6 +34,7 @@ func (n *Node) rewind() error {
 	n.coop.TakeReversal() // nobody was shown the lost records as confirmed
 	records := n.coop.History().Len()
 	n.viewCache = view.Cache{}
+	n.edits = editWatch{}
 	n.others.Limit(records)
 	n.cfg.Seed = sha256.Sum256(append(n.cfg.Seed[:], "rewind"...)) // no nonce or key may be drawn twice
 	n.keyring = n.newKeyring()

@@ -1,6 +1,7 @@
 package coop
 
 import (
+	"iter"
 	"slices"
 
 	"coop/crdt/record"
@@ -14,7 +15,7 @@ import (
 const maxDueErasures = 16
 
 // DueErasures returns the records by which a device erases applications and profiles whose purpose has ended. They
-// wait for no deadline, only for the departure or the refusal to be committed. The exception is [returnWait].
+// wait for no deadline, only for the departure or the refusal to be committed. The exception is [departureWait].
 //
 // Under rules without [member.ExpiringData] only the author can do that, so it returns what is left to them: a
 // guest's device erases its own application after a refusal.
@@ -35,29 +36,33 @@ func (c *Coop) DueErasures(device record.Key) (due []Automatic) {
 	return due
 }
 
-// statedBy returns a test for the documents that a teller has already named.
-func (c *Coop) statedBy(device record.Key) func(doc record.ID) bool {
-	return func(doc record.ID) bool {
-		_, err := c.layer.statedWith(doc, device)
-		return err != nil
+// unstatedExpiries iterates over the statements that a teller has yet to make, with the people whom they are about. It
+// has either the documents to which [departureWait] applies, or the others.
+func (c *Coop) unstatedExpiries(device record.Key, waiting bool) iter.Seq2[member.Member, ExpireBody] {
+	return func(yield func(member.Member, ExpireBody) bool) {
+		formerIDs := map[record.ID][]record.ID{}
+		for id, now := range c.committed.People.Persons.All() {
+			if id != now {
+				formerIDs[now] = append(formerIDs[now], id)
+			}
+		}
+		for _, m := range c.committed.People.Members.All() {
+			skip := func(doc record.ID) bool {
+				_, stated := c.layer.statedWith(doc, device)
+				return stated != nil || c.waitsAfterDeparture(m, doc) != waiting
+			}
+			for _, b := range c.expiredOf(m, formerIDs[m.ID], skip) {
+				if !yield(m, b) {
+					return
+				}
+			}
+		}
 	}
 }
 
 func (c *Coop) dueExpiries(device record.Key) (due []Automatic) {
-	said := c.statedBy(device)
-	formerIDs := map[record.ID][]record.ID{}
-	for id, now := range c.committed.People.Persons.All() {
-		if id != now {
-			formerIDs[now] = append(formerIDs[now], id)
-		}
-	}
-	for _, m := range c.committed.People.Members.All() {
-		if c.detailsAwaitReturn(m) {
-			continue
-		}
-		for _, b := range c.expiredOf(m, formerIDs[m.ID], said) {
-			due = append(due, Automatic{KindExpire, record.MarshalFields(b)})
-		}
+	for _, b := range c.unstatedExpiries(device, false) {
+		due = append(due, Automatic{KindExpire, record.MarshalFields(b)})
 		if len(due) >= maxDueErasures {
 			break
 		}

@@ -6,6 +6,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/crdt/rules/proposal"
+	"coop/crdt/rules/sealed"
 )
 
 // dueUnusedDetails returns the acts with which an admin's device erases details that were imported for people whom the
@@ -42,32 +43,31 @@ func (a *Acts) mayAdmitWithoutDevice() bool {
 	return false
 }
 
-// returnWait is how long tellers keep the private details of a member without a device who has left. Officers record
-// that departure, and may have to undo it. No rule depends on it.
-const returnWait = 30 * 24 * time.Hour
+// departureWait is how long tellers keep some texts of someone who has left; see [Coop.waitsAfterDeparture]. No rule
+// depends on it.
+const departureWait = 30 * 24 * time.Hour
 
-// detailsAwaitReturn reports whether m has private details to which [returnWait] applies.
-func (c *Coop) detailsAwaitReturn(m member.Member) bool {
-	return m.Status == member.StatusLeft && m.WithoutDevice() && c.committed.details.current.Has(m.ID) &&
-		!c.committed.expiries.forgotten.Has(m.ID)
+// waitsAfterDeparture reports whether [departureWait] applies to a document of m. Their messages may be unread. If they
+// had no device, officers recorded the departure and may have to undo it, so their details wait too.
+func (c *Coop) waitsAfterDeparture(m member.Member, doc record.ID) bool {
+	if !m.Gone() || c.committed.expiries.forgotten.Has(m.ID) {
+		return false
+	}
+	t, _ := c.contents.Sealed.Get(doc)
+	mayReturn := m.Status == member.StatusLeft && m.WithoutDevice() && c.committed.details.current.Has(m.ID)
+	return mayReturn || t.Header.Purpose == sealed.Message
 }
 
-// due erases the private details for which [returnWait] is over.
+// due erases the documents for which [departureWait] is over.
 func (expiryRules) due(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time) {
-	for person := range c.committed.details.current.All() {
-		m, _ := c.committed.People.Members.Get(person)
-		if !c.detailsAwaitReturn(m) {
-			continue
-		}
-		for _, b := range c.expiredOf(m, nil, c.statedBy(device)) {
-			since, held := c.cachedHeldSince(device, c.committed.lastStatusChange(person))
-			switch end := since.Add(returnWait); {
-			case !held:
-			case now.Before(end):
-				next = earliest(next, end)
-			case len(due) < maxDueErasures:
-				due = append(due, Automatic{KindExpire, record.MarshalFields(b)})
-			}
+	for m, b := range c.unstatedExpiries(device, true) {
+		since, held := c.cachedHeldSince(device, c.committed.lastStatusChange(m.ID))
+		switch end := since.Add(departureWait); {
+		case !held:
+		case now.Before(end):
+			next = earliest(next, end)
+		case len(due) < maxDueErasures:
+			due = append(due, Automatic{KindExpire, record.MarshalFields(b)})
 		}
 	}
 	return due, next

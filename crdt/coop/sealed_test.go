@@ -254,7 +254,17 @@ func TestSealedTextsExpireWithTheProfile(t *testing.T) {
 	m.ana.refusedWith("personal/needed", coop.KindExpire, expiring(coop.ExpireBody{Person: m.dee.id()}, ofDee))
 	m.ana.pay(m.dee.id(), 100)
 	m.expire()
-	equal(t, "afterwards", left(), "gone, of Bo, gone, received, gone")
+	equal(t, "afterwards", left(), "gone, of Bo, sent, received, gone")
+	for i, want := range []string{"sent", "gone"} {
+		days := 29 + 2*i
+		m.ana.ack()
+		due, _ := m.ana.c.Due(m.ana.device(), time.UnixMilli(m.clock).AddDate(0, 0, days))
+		for _, r := range due {
+			m.ana.act(r.Kind, r.Body)
+		}
+		m.settle()
+		equal(t, "Dee's message, which may be unread", m.ana.unseals(sent), want)
+	}
 	m.ana.refusedWith("erase/of-another", coop.KindExpire, expiring(coop.ExpireBody{Person: m.dee.id(), Profile: true}, ofBo))
 }
 

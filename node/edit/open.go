@@ -38,10 +38,12 @@ func (all Types) Open(v *view.View) []Open {
 		return nil
 	}
 	type version struct {
-		changed uint64
+		changed uint64 // which starts again when the state is reloaded
+		records int
 		locked  bool
 	}
-	return view.Derive(v, "open edits", version{v.Coop.Changed(), v.Locked}, func() (list []Open) {
+	now := version{v.Coop.Changed(), v.State.Records, v.Locked}
+	return view.Derive(v, "open edits", now, func() (list []Open) {
 		candidates := all.overwriters(v)
 		for _, ref := range all.rejectedRefs(v) {
 			candidates[ref] = nil

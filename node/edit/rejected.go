@@ -1,12 +1,12 @@
 package edit
 
 import (
-	"maps"
 	"slices"
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/record"
+	"coop/node/command"
 	"coop/node/view"
 )
 
@@ -62,7 +62,9 @@ func (all Types) rejectedRefs(v *view.View) (refs []history.Ref) {
 	byDevice := view.Derive(v, "rejected edits", problems.Identity(), func() map[record.Key][]history.Ref {
 		byDevice := map[record.Key][]history.Ref{}
 		for id, p := range problems.All() {
-			if !coop.TakesBase(p.Kind) && p.Reason.Code != coop.Stale {
+			// Anyone can sign large acts for which they lack the role, and those must cost the others nothing.
+			isForeign := command.MissingRole(&p.Reason) != "" && v.State.People.Slots(p.Device).Member != v.Me.ID
+			if p.Reason.Code != coop.Stale && (!coop.TakesBase(p.Kind) || isForeign) {
 				continue
 			}
 			if ref, held := h.Find(id); held {
@@ -71,7 +73,7 @@ func (all Types) rejectedRefs(v *view.View) (refs []history.Ref) {
 		}
 		return byDevice
 	})
-	for own := range maps.Values(byDevice) {
+	for _, own := range byDevice {
 		own = slices.DeleteFunc(slices.Clone(own), func(ref history.Ref) bool { return isSettledByAuthor(v, ref) })
 		slices.Sort(own)
 		refs = append(refs, own[max(0, len(own)-maxOpenPerDevice):]...)

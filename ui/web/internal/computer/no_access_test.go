@@ -206,7 +206,7 @@ func TestMistypedPhraseStaysInTheFormThatRemovesADevice(t *testing.T) {
 func TestFormForLeavingSaysThatMessagesAreErased(t *testing.T) {
 	_, _, others := nodetest.Willow(t, true, "Bo")
 	webtest.WantText(t, webtest.OpenAsMember(t, others[0]).Get("/settings"),
-		"the private messages that you sent are erased with your profile, even messages that no one has read yet")
+		"So are the private messages that you sent, but not before 30 days have passed")
 }
 
 func TestTellerWhoWantsToLeaveIsLedToTheProposal(t *testing.T) {

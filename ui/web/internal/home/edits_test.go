@@ -79,12 +79,12 @@ func TestClashIsShownWithBothValuesAndSettled(t *testing.T) {
 	l := newLarder(t)
 	l.clashOverRye("2.10")
 	ana, cleo := webtest.OpenAsMember(t, l.ana), webtest.OpenAsMember(t, l.cleo)
-	webtest.WantText(t, cleo.Get("/"), "Your change to “Rye” (Mill) has not been saved", "Compare")
+	webtest.WantText(t, cleo.Get("/"), "Your change to \"Rye\" (Mill) has not been saved", "Compare")
 	webtest.WantText(t, cleo.Get("/edits"), "€2.10 for 1 kg", "€92.10 for 5 kg", "Use mine", "Keep theirs")
 	webtest.WantNoText(t, ana.Get("/"), "is waiting")
 	supplier := "/suppliers/" + l.mill
 	page := ana.Get(supplier)
-	webtest.WantText(t, page, "Cleo's change to “Rye” (Mill) is waiting", "Apply", "Discard")
+	webtest.WantText(t, page, "Cleo's change to \"Rye\" (Mill) is waiting", "Apply", "Discard")
 
 	page = submit(t, ana, supplier, page, "apply")
 	webtest.WantText(t, page, "The change is saved.", "2.10")
@@ -117,7 +117,7 @@ func TestOldFormsMergeOrAsk(t *testing.T) {
 	}
 	ana := webtest.OpenAsMember(t, l.ana)
 	for _, c := range []struct{ at, do, other, otherValue, field, theirs, mine string }{
-		{"/invoices/tax", "save", "name", "MwSt", "rates", "20%", "21%"},
+		{"/invoices/tax?show=settings", "save", "name", "MwSt", "rates", "20%", "21%"},
 		{"/billing/setup", "save", "name", "Larder eG", "footer", "Thanks", "Cheers"},
 		{"/billing/terms/" + l.client, "save", "service", "Cleaning", "exemption", "Small", "Charity"},
 		{"/books/categories/rent", "save", "name", "Lease", "number", "4210", "4220"},

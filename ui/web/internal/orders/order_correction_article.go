@@ -45,6 +45,7 @@ func showOrderArticles(pr *api.Presenter, r *kit.Request) (out kit.Page, err err
 		if a.WithTax != "" {
 			d.Fields.Net, d.Fields.WithTax = r.FormatInput(a.WithTax), "1"
 		}
+		d.Fields.Per = "piece"
 		if a.Weighed {
 			d.Fields.Per = "kg"
 		}

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/coop"
 	"coop/internal/lab/nodetest"
 	"coop/node/command"
+	"coop/node/view"
 	"coop/ui/api"
 )
 
@@ -96,6 +97,11 @@ func (p *User) Submit(form FilledForm) (page string) {
 	return p.Read(resp, err, resp.StatusCode)
 }
 
+func settlesEdit(ack *record.Record) bool {
+	s, _ := view.DecodeFields[coop.Settlement](ack)
+	return s.Edit != record.ID{}
+}
+
 // SignedRecords counts this device's records other than acknowledgements and expiries, which a teller signs by itself.
 func (p *User) SignedRecords() (n int) {
 	p.TB.Helper()
@@ -103,7 +109,7 @@ func (p *User) SignedRecords() (n int) {
 	for i := range p.Store.Count() {
 		if r, err := p.Store.Record(i); err != nil {
 			p.TB.Fatal(err)
-		} else if r.Device == device && r.Kind != coop.KindAck && r.Kind != coop.KindExpire {
+		} else if r.Device == device && (r.Kind != coop.KindAck || settlesEdit(r)) && r.Kind != coop.KindExpire {
 			n++
 		}
 	}
