@@ -23,7 +23,7 @@ type changeList struct {
 type changedPart struct {
 	_    struct{} `cbor:",toarray"`
 	Name string
-	Old  []byte // see [Any.hash]; empty for an erasable text
+	Old  []byte // see [Any.hash]; for an erasable text it is empty, or the result of [markLines]
 }
 
 // MaxChangeLen returns how many bytes a base can need for one thing with the given parts, of which none is a map.
@@ -85,7 +85,9 @@ func (c change) partsAgainst(old any, existed bool) (parts []changedPart) {
 			continue
 		}
 		p := changedPart{Name: name}
-		if !c.of.Erasable {
+		if declared, _, _ := c.part(name); declared.ByLine {
+			p.Old = markLines(textOf(old, name), textOf(c.Value, name))
+		} else if !c.of.Erasable {
 			p.Old = c.hash(old, existed, name)
 		}
 		parts = append(parts, p)

@@ -42,6 +42,13 @@ func (c change) compare(v *view.View) outcome {
 	if o.err != nil || c.Removes || len(c.parts) == 0 {
 		return o
 	}
+	for _, p := range c.parts {
+		if declared, _, _ := c.part(p.Name); declared.ByLine {
+			field := declared.Fields[0]
+			c.Value = c.withText(c.Value, field, mergeLines(textOf(c.Value, field), p.Old, textOf(o.present, field)))
+			o.Value = c.Value
+		}
+	}
 	isWhole := c.parts[0].Name == whole
 	if !isWhole && (!o.exists || c.isReplaced(v, o.present)) {
 		o.clashes = []string{whole}

@@ -65,6 +65,18 @@ func (t *Any) contents(value any, name string) (all []any) {
 	return all
 }
 
+func textOf(value any, field string) string {
+	return reflect.ValueOf(value).FieldByName(field).String()
+}
+
+// withText returns a copy of value with another string in a field.
+func (t *Any) withText(value any, field, text string) any {
+	out := reflect.New(t.valueType).Elem()
+	out.Set(reflect.ValueOf(value))
+	out.FieldByName(field).SetString(text)
+	return out.Interface()
+}
+
 func isEmpty(v reflect.Value) bool {
 	if v.Kind() == reflect.Slice || v.Kind() == reflect.Map {
 		return v.Len() == 0

@@ -536,6 +536,23 @@ func TestRejectedTextIsErased(t *testing.T) {
 	}
 }
 
+func TestDoorCodeAndDogBothHoldAfterOneAnswer(t *testing.T) {
+	w := newMill(t).editWorld
+	client := addClient(w)
+	notes := func(text string) command.Command { return work.SetClientNotes{Client: client.String(), Text: text} }
+	w.ana.Does(notes("Door code 1234\nKey under the mat"))
+	w.apart(w.cleo, func() {
+		w.ana.Does(notes("Door code 4711\nKey under the mat"))
+		w.cleo.Does(notes("Door code 1234\nKey under the mat\nThe dog bites"))
+	})
+	w.cleo.Does(applying(w.wantOpen(w.cleo, 1)[0]))
+	w.sync()
+	got := nodetest.Ask(w.ana, func(v *view.View) any { return editCases["client-notes"].show(v, client) })
+	if want := "Door code 4711\nKey under the mat\nThe dog bites"; got != want {
+		t.Errorf("the notes are %q, want %q", got, want)
+	}
+}
+
 func TestErasedDetailsAreNotRestoredUnasked(t *testing.T) {
 	w := newMill(t)
 	w.ana.Does(people.SavePrivateDetails{Address: new("1 Old Road")})

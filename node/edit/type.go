@@ -81,6 +81,9 @@ type Part[T any] struct {
 	// change of those.
 	With []string
 
+	// ByLine is set for a string of an erasable text whose lines say separate things. See [mergeLines].
+	ByLine bool
+
 	Label *reason.Reason // or nil for a map, which has LabelOf
 
 	// Show words the part's value, with one message for each line. entry is the key in a map. If Show is nil, the part
@@ -209,7 +212,7 @@ func Declare[T any](t Type[T]) *Any {
 }
 
 func (p Part[T]) untyped() Part[any] {
-	out := Part[any]{Fields: p.Fields, With: p.With, Label: p.Label}
+	out := Part[any]{Fields: p.Fields, With: p.With, ByLine: p.ByLine, Label: p.Label}
 	if p.Show != nil {
 		out.Show = func(v *view.View, key Key, value any, entry string) []*reason.Reason {
 			return p.Show(v, key, value.(T), entry)

@@ -84,7 +84,7 @@ func openClientNotes(v *view.View, key edit.Key) (n clientNotes, err error) {
 // ClientNotesEdits is like [ClientDetailsEdits] for the notes of those who work for a client.
 var ClientNotesEdits = edit.Declare(edit.Type[clientNotes]{
 	Name: "client-notes", Kind: client.KindNotes, Asks: true, Erasable: true,
-	Parts: []edit.Part[clientNotes]{edit.Plain[clientNotes]("Text", reason.New("edit/part-notes"))},
+	Parts: []edit.Part[clientNotes]{{Fields: []string{"Text"}, ByLine: true, Label: reason.New("edit/part-notes")}},
 	Writes: func(v *view.View, act edit.Act) []edit.Write[clientNotes] {
 		b := edit.BodyOf[client.NotesBody](act)
 		w := edit.Write[clientNotes]{Key: edit.Key{In: b.Client}, Doc: b.Notes}

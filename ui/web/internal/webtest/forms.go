@@ -9,6 +9,7 @@ import (
 	"golang.org/x/net/html"
 
 	"coop/crdt/coop"
+	"coop/crdt/record"
 	"coop/internal/lab/nodetest"
 	"coop/node/command"
 	"coop/node/view"
