@@ -251,6 +251,16 @@ func TestSealedNotesOfAHelperStayWithTheAccount(t *testing.T) {
 	wantUnsealed(t, chi, fee, "Ironing")
 	wantUnsealed(t, chi, notes[0], seal.NoKey)
 	bo.Does(people.Leave{Coop: ana.See().State.People.Name})
+	ana.Await("his departure", func(v *view.View) bool {
+		m, _ := v.State.Committed.People.Author(bo.DataDir.Device().Public())
+		return m.ID == record.ID{}
+	})
+	wantUnsealed(t, ana, personal, "Goodbye")
+	street.Part(ana)
+	street.ClockOffset = 31 * view.Day
+	ana.Sleep(street.ClockOffset)
+	chi.Sleep(street.ClockOffset)
+	street.Meet(ana, chi)
 	ana.Await("the erasure", func(v *view.View) bool { return !v.State.Sealed.Has(personal) })
 	wantNotes(ana, "Ironing")
 

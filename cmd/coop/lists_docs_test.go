@@ -83,7 +83,7 @@ func TestTasksTableMatchesProgram(t *testing.T) {
 	for _, row := range rows {
 		documented[row[0]], _, _ = strings.Cut(row[2], ",")
 	}
-	services := strings.Join(sourcesOf(t, "node/service/*"), "\n")
+	services := strings.Join(append(sourcesOf(t, "node/service/*"), sourcesOf(t, "node/edit")...), "\n")
 	for _, m := range regexp.MustCompile(`(\w+) +view.TaskKind = "(.+?)"`).FindAllStringSubmatch(services, -1) {
 		actual[m[2]] = "no"
 		if regexp.MustCompile(`(DismissKey|meetingTasks|lostPaymentTasks)\(` + m[1] + `\b`).MatchString(services) {

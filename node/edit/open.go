@@ -24,7 +24,7 @@ type Open struct {
 	Type string    // the name of their type
 	In   record.ID // see [Key]
 
-	OverwrittenBy []record.ID // who overwrote it; empty if it was rejected
+	Rivals []record.ID // for the user's own edit, who changed those things at the same time, if that is known
 
 	ref   history.Ref
 	later []history.Ref // the acts that may have overwritten it
@@ -66,10 +66,10 @@ func (all Types) Open(v *view.View) []Open {
 	})
 }
 
-// evaluate returns the changes of an edit about which the user can decide, and notes who overwrote them.
+// evaluate returns the changes of an edit about which the user can decide, and notes its rivals.
 func (all Types) evaluate(v *view.View, o *Open) (s signed, outcomes []outcome) {
 	if o.later != nil {
-		s, outcomes, o.OverwrittenBy = all.overwritten(v, o.ref, o.later)
+		s, outcomes, o.Rivals = all.overwritten(v, o.ref, o.later)
 		return s, outcomes
 	}
 	s, isEdit := all.readRejected(v, o.ref)
@@ -79,7 +79,18 @@ func (all Types) evaluate(v *view.View, o *Open) (s signed, outcomes []outcome) 
 	changes := slices.DeleteFunc(s.unsettled(v), func(c change) bool {
 		return s.by != v.Me.ID && !c.of.MayEdit(v, v.Me, c.Key)
 	})
-	return s, all.outcomesOf(v, s, changes)
+	outcomes = all.outcomesOf(v, s, changes)
+	o.Rivals = nil
+	if s.by == v.Me.ID && len(outcomes) > 0 {
+		for _, ref := range rivalsOf(v, v.Coop.History().At(o.ref).Kind)[o.ref] {
+			touches := func(x outcome) bool { return all.footprintOf(v, ref).things[x.thing()] }
+			if isAccepted(v, ref) && slices.ContainsFunc(outcomes, touches) {
+				o.Rivals = append(o.Rivals, signerOf(v, ref))
+			}
+		}
+	}
+	o.Rivals = record.SortIDs(o.Rivals)
+	return s, outcomes
 }
 
 // title names a thing as everybody else knows it, unless it is gone or has become another.
@@ -143,10 +154,10 @@ func (o Open) Says(v *view.View) *reason.Reason {
 	switch {
 	case o.By != me:
 		return reason.New("task/edit-waiting", title, o.ID, o.By)
-	case slices.Equal(o.OverwrittenBy, []record.ID{me}):
-		return reason.New("task/edit-overwritten-by-self", title, o.ID)
-	case len(o.OverwrittenBy) > 0:
-		return reason.New("task/edit-overwritten", title, o.ID, o.OverwrittenBy)
+	case len(o.Rivals) == 0:
+		return reason.New("task/edit-not-saved", title, o.ID)
+	case slices.Equal(o.Rivals, []record.ID{me}):
+		return reason.New("task/edit-own-devices", title, o.ID)
 	}
-	return reason.New("task/edit", title, o.ID)
+	return reason.New("task/edit", title, o.ID, o.Rivals)
 }

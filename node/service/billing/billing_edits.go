@@ -141,7 +141,10 @@ func showPrices(v *view.View, key edit.Key, t clientTerms, name string) (all []*
 		if p.From > 1 {
 			what = reason.New("edit/from-day", what, p.From.String())
 		}
-		all = append(all, what, describeClientTax(cmp.Or(p.Tax, t.Tax), t.Inclusive))
+		all = append(all, what)
+		if len(v.State.Invoices.Tax().Rates) > 0 {
+			all = append(all, describeClientTax(cmp.Or(p.Tax, t.Tax), t.Inclusive))
+		}
 		if len(p.Workers) > 0 {
 			all = append(all, edit.Value(p.Workers)...)
 		}

@@ -79,7 +79,7 @@ func TestClashIsShownWithBothValuesAndSettled(t *testing.T) {
 	l := newLarder(t)
 	l.clashOverRye("2.10")
 	ana, cleo := webtest.OpenAsMember(t, l.ana), webtest.OpenAsMember(t, l.cleo)
-	webtest.WantText(t, cleo.Get("/"), "Your change to \"Rye\" (Mill) has not been saved", "Compare")
+	webtest.WantText(t, cleo.Get("/"), "Your change to \"Rye\" (Mill) clashed with one that Ana made at the same time", "Compare")
 	webtest.WantText(t, cleo.Get("/edits"), "€2.10 for 1 kg", "€92.10 for 5 kg", "Use mine", "Keep theirs")
 	webtest.WantNoText(t, ana.Get("/"), "is waiting")
 	supplier := "/suppliers/" + l.mill
