@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/nodetest"
@@ -207,6 +208,10 @@ func (p *pairTest) editApart(first, second string, clash bool) {
 	if len(open) != 1 || taskCount(loser, edit.TaskEdit) != 1 {
 		p.Fatalf("of %s and %s, %.40s is lost, and its author has %d tasks", first, second, wants[lost], len(open))
 	}
+	problem, _ := loser.See().State.Problem(open[0].ID)
+	if hasBases && !p.masked && open[0].Type != "profile" && problem.Reason.Code != coop.Stale {
+		p.Fatalf("the edit of %s overwrote one that its author had not seen", second)
+	}
 	p.answer(loser, open[0], clash, hasBases, wants[lost], wants[1-lost])
 }
 
@@ -237,10 +242,10 @@ func (p *pairTest) answer(loser *nodetest.House, open edit.Open, clash, hasBases
 }
 
 func forEachEditType(t *testing.T, run func(t *testing.T, name string)) {
-	for _, typ := range service.Edits {
-		t.Run(typ.Name(), func(t *testing.T) {
+	for _, name := range slices.Sorted(maps.Keys(editCases)) {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			run(t, typ.Name())
+			run(t, name)
 		})
 	}
 }
@@ -270,7 +275,7 @@ func TestOldFormsClashOnlyInTheSamePart(t *testing.T) {
 	tier.Long(t)
 	forEachEditType(t, func(t *testing.T, name string) {
 		if name == "profile" {
-			t.Skip("it is a document, whose form checks its version")
+			t.Skip("its old version is erased, so nothing says which fields were changed")
 		}
 		p := newPairTest(t, 0, name)
 		p.pairs(func(first, second string, clash bool) {
