@@ -69,7 +69,8 @@ var overwriters = map[string]overwriter{
 	}),
 	shelf.KindStock: overwriting(func(a *Acts, _ record.ID, b shelf.StockBody) (all []any) {
 		for _, l := range b.Lines {
-			if item, _ := a.Shop.Items.Get(shelf.ItemID(l.Code)); l.Edits() {
+			if l.Edits() {
+				item, _ := a.Shop.Items.Get(shelf.ItemID(l.Code))
 				all = append(all, []any{item.Name, item.Unit, item.Fund, item.Per, item.Price})
 			}
 		}

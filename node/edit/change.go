@@ -38,7 +38,7 @@ func MaxChangeLen[T any](parts []Part[T]) int {
 // AdditionLen is how many bytes a base needs for a thing that its act adds.
 const AdditionLen = 4
 
-// A change is what one act does to one thing.
+// A change is one act's edit of one thing.
 type change struct {
 	*Any
 	Write[any]

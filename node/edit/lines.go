@@ -65,7 +65,7 @@ func mergeLines(edited string, marks []byte, present string) string {
 			isAligned = false
 			continue
 		}
-		// What the present text has between two unchanged lines is what the edit removed there, if it removed anything.
+		// If the edit removed lines between two unchanged ones, it removes those that the present text has there.
 		between := rest[:at]
 		if mark&followsRemoval != 0 && isAligned {
 			between = nil

@@ -80,7 +80,7 @@ func (c change) isReplaced(v *view.View, present any) bool {
 	return c.of.Replaced(v, c.Key, c.combine(c.Value, present, untouched), present)
 }
 
-// laterEdit is what one of the author's later acts changes. It holds no values.
+// laterEdit names the parts that one of the author's later acts changes. It holds no values.
 type laterEdit struct {
 	redoes record.ID
 	parts  map[thing][]string

@@ -115,7 +115,7 @@ func BodyOf[B any](act Act) B {
 	return b
 }
 
-// A Write is what an act says about one thing.
+// A Write is the value that an act gives one thing.
 type Write[T any] struct {
 	Key   Key
 	Value T

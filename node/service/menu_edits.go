@@ -23,7 +23,7 @@ var PartLabels = map[menu.Part]*reason.Reason{
 	menu.Clients: reason.New("part/clients"),
 }
 
-// menuChoice is a [menu.Choice] in which each part is switched by itself.
+// menuChoice is a [menu.Choice] with a separate switch for each part.
 type menuChoice struct {
 	Main menu.Part
 	Used map[string]bool

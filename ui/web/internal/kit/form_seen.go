@@ -25,7 +25,7 @@ const (
 	uneditedField = "unedited" // names the fields that show their present value, although the form was posted
 )
 
-// formClash is what a page says about its stopped form.
+// formClash has the values that a page shows above its stopped form.
 type formClash struct {
 	allapi.Comparison
 	Fields []Field // the form as it was posted, but having seen the other change
