@@ -8,6 +8,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/record"
 	"coop/node/command"
+	"coop/node/edit/internal/lines"
 	"coop/node/view"
 )
 
@@ -23,7 +24,7 @@ type changeList struct {
 type changedPart struct {
 	_    struct{} `cbor:",toarray"`
 	Name string
-	Old  []byte // see [Any.hash]; for an erasable text it is empty, or the result of [markLines]
+	Old  []byte // see [Any.hash]; for an erasable text it is empty, or the result of [lines.Mark]
 }
 
 // MaxChangeLen returns how many bytes a base can need for one thing with the given parts, of which none is a map.
@@ -86,7 +87,7 @@ func (c change) partsAgainst(old any, existed bool) (parts []changedPart) {
 		}
 		p := changedPart{Name: name}
 		if declared, _, _ := c.part(name); declared.ByLine {
-			p.Old = markLines(textOf(old, name), textOf(c.Value, name))
+			p.Old = lines.Mark(c.field(old, name).String(), c.field(c.Value, name).String())
 		} else if !c.of.Erasable {
 			p.Old = c.hash(old, existed, name)
 		}

@@ -7,6 +7,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/edit/internal/lines"
 	"coop/node/view"
 )
 
@@ -45,7 +46,8 @@ func (c change) compare(v *view.View) outcome {
 	for _, p := range c.parts {
 		if declared, _, _ := c.part(p.Name); declared.ByLine {
 			field := declared.Fields[0]
-			c.Value = c.withText(c.Value, field, mergeLines(textOf(c.Value, field), p.Old, textOf(o.present, field)))
+			merged := lines.Merge(c.field(c.Value, field).String(), p.Old, c.field(o.present, field).String())
+			c.Value = c.withText(c.Value, field, merged)
 			o.Value = c.Value
 		}
 	}

@@ -33,13 +33,13 @@ func (t *Any) part(name string) (p Part[any], entry string, known bool) {
 func (t *Any) partNames(values ...any) (names []string) {
 	for _, p := range t.of.Parts {
 		field := p.Fields[0]
-		if reflect.ValueOf(values[0]).FieldByName(field).Kind() != reflect.Map {
+		if t.field(values[0], field).Kind() != reflect.Map {
 			names = append(names, field)
 			continue
 		}
 		entries := map[string]bool{}
 		for _, value := range values {
-			for key := range reflect.ValueOf(value).FieldByName(field).Seq() {
+			for key := range t.field(value, field).Seq() {
 				entries[Entry(field, key.String())] = true
 			}
 		}
@@ -52,7 +52,7 @@ func (t *Any) partNames(values ...any) (names []string) {
 func (t *Any) contents(value any, name string) (all []any) {
 	p, entry, _ := t.part(name)
 	for _, field := range p.Fields {
-		content := reflect.ValueOf(value).FieldByName(field)
+		content := t.field(value, field)
 		if content.Kind() == reflect.Map && name != field {
 			content = content.MapIndex(reflect.ValueOf(entry))
 		}
@@ -65,15 +65,15 @@ func (t *Any) contents(value any, name string) (all []any) {
 	return all
 }
 
-func textOf(value any, field string) string {
-	return reflect.ValueOf(value).FieldByName(field).String()
+func (t *Any) field(value any, name string) reflect.Value {
+	return reflect.ValueOf(value).FieldByIndex(t.indexes[name])
 }
 
 // withText returns a copy of value with another string in a field.
 func (t *Any) withText(value any, field, text string) any {
 	out := reflect.New(t.valueType).Elem()
 	out.Set(reflect.ValueOf(value))
-	out.FieldByName(field).SetString(text)
+	out.FieldByIndex(t.indexes[field]).SetString(text)
 	return out.Interface()
 }
 
@@ -125,7 +125,7 @@ func (t *Any) combine(edited, present any, names []string) any {
 	out.Set(reflect.ValueOf(edited))
 	for _, p := range t.of.Parts {
 		for _, field := range p.Fields {
-			mine, theirs := out.FieldByName(field), reflect.ValueOf(present).FieldByName(field)
+			mine, theirs := out.FieldByIndex(t.indexes[field]), t.field(present, field)
 			if mine.Kind() == reflect.Map {
 				mine.Set(combineEntries(field, mine, theirs, names))
 			} else if !slices.Contains(names, p.Fields[0]) {

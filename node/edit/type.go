@@ -81,7 +81,7 @@ type Part[T any] struct {
 	// change of those.
 	With []string
 
-	// ByLine is set for a string of an erasable text whose lines say separate things. See [mergeLines].
+	// ByLine is set for a string of an erasable text whose lines say separate things.
 	ByLine bool
 
 	Label *reason.Reason // or nil for a map, which has LabelOf
@@ -160,6 +160,7 @@ type Merged[T any] struct {
 type Any struct {
 	of        Type[any]
 	valueType reflect.Type
+	indexes   map[string][]int // of its fields, since an import would otherwise look up a million names
 }
 
 // Declare returns t in the form that [Types] holds.
@@ -208,7 +209,11 @@ func Declare[T any](t Type[T]) *Any {
 		}
 		return t.Initial(v, key)
 	}
-	return &Any{of, reflect.TypeFor[T]()}
+	indexes := map[string][]int{}
+	for _, f := range reflect.VisibleFields(reflect.TypeFor[T]()) {
+		indexes[f.Name] = f.Index
+	}
+	return &Any{of, reflect.TypeFor[T](), indexes}
 }
 
 func (p Part[T]) untyped() Part[any] {

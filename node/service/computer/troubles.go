@@ -176,6 +176,10 @@ func ExplainTrouble(v *view.View, t Trouble) (what, means, do *reason.Reason) {
 	if t.Kind == coop.TroubleVoid && t.Harmless {
 		what, do = reason.New("trouble/harmless", t.Person), reason.New("trouble/harmless-do")
 	}
+	if t.Harmless && t.Reason.Code == coop.Stale { // it may still be needed, and then has a task
+		what = reason.New("trouble/stale", t.Person)
+		means = reason.New("trouble/stale-means")
+	}
 	counts := t.Kind == coop.TroubleFork || t.Kind == coop.TroubleSpent || t.Kind == coop.TroubleInvite
 	if counts && !t.Committed {
 		means = reason.New("trouble/not-minuted", means)

@@ -1,13 +1,14 @@
-package edit
+// Package lines applies the changed lines of an edited text to another version of it.
+//
+// The text that two edits of an erasable text started from is gone, so they cannot be merged in the usual way. A base
+// therefore marks which lines its act has changed. The other lines are those of the old text, and show where the
+// changed ones belong in the present text. The result is only a suggestion, which a person sees before it is saved.
+package lines
 
 import (
 	"slices"
 	"strings"
 )
-
-// The text that two edits of an erasable text started from is gone, so they cannot be merged in the usual way. A base
-// therefore marks which lines its act has changed. The other lines are those of the old text, and show where the
-// changed ones belong in the present text. The result is only a suggestion, which a person sees before it is saved.
 
 // The marks of a line. The end of a text has one too.
 const (
@@ -15,8 +16,8 @@ const (
 	followsRemoval             // lines of the old text were removed before it
 )
 
-// markLines compares an edited text with the old one, and returns a mark for each line and one for the end.
-func markLines(old, edited string) []byte {
+// Mark compares an edited text with the old one, and returns a mark for each line and one for the end.
+func Mark(old, edited string) []byte {
 	rest := strings.Split(old, "\n")
 	if old == "" {
 		rest = nil
@@ -40,8 +41,8 @@ func markLines(old, edited string) []byte {
 	return append(marks, 0)
 }
 
-// mergeLines applies the marked lines of an edited text to the present one. Without fitting marks it returns edited.
-func mergeLines(edited string, marks []byte, present string) string {
+// Merge applies the marked lines of an edited text to the present one. Without fitting marks it returns edited.
+func Merge(edited string, marks []byte, present string) string {
 	lines := strings.Split(edited, "\n")
 	if len(marks) != len(lines)+1 {
 		return edited

@@ -1,4 +1,4 @@
-package edit
+package lines
 
 import (
 	"strings"
@@ -18,7 +18,7 @@ func TestChangedLinesAreAppliedToThePresentText(t *testing.T) {
 		{"an erased text", "code", "code dog", "", "dog"},
 	} {
 		lines := func(words string) string { return strings.ReplaceAll(words, " ", "\n") }
-		got := mergeLines(lines(c.edited), markLines(lines(c.old), lines(c.edited)), lines(c.present))
+		got := Merge(lines(c.edited), Mark(lines(c.old), lines(c.edited)), lines(c.present))
 		if got != lines(c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, got, lines(c.want))
 		}
@@ -28,8 +28,8 @@ func TestChangedLinesAreAppliedToThePresentText(t *testing.T) {
 func FuzzMergeLines(f *testing.F) {
 	f.Add("a\nb", "a\nc\n\nb", []byte{1, 3, 2})
 	f.Fuzz(func(t *testing.T, old, edited string, marks []byte) {
-		mergeLines(edited, marks, old)
-		if got := mergeLines(edited, markLines(old, edited), old); got != edited {
+		Merge(edited, marks, old)
+		if got := Merge(edited, Mark(old, edited), old); got != edited {
 			t.Errorf("an edit of the unchanged text gives %q, want %q", got, edited)
 		}
 	})
