@@ -213,7 +213,8 @@ With a new invitation and your recovery phrase, you can rejoin with the same acc
 			if cmd.Coop == "" && s.Me != nil {
 				t.Note("to see everything that is still open, run: coop member unsettled")
 				t.Note("your profile stays while you have a balance or shares, unless you add --erase-profile")
-				t.Note("the private messages that you sent are erased with your profile, but not before 30 days have passed")
+				t.Note("the private messages that you sent are erased with your profile, " +
+					"but not before 30 days have passed")
 				return cli.WithHint(
 					cli.UsageError("to rejoin later, you will need an invitation and your recovery phrase. %s",
 						finalBalance(t, s.Balances)), "to leave, add --yes %q", s.Coop.Name)
