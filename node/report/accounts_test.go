@@ -35,6 +35,9 @@ func checkedAccounts(t *testing.T, x report.Accounts) string {
 	return path
 }
 
+// jobsKey follows a section in the key of the one account that an export has for all booked jobs.
+const jobsKey = "/jobs"
+
 // hledgerFigures runs "hledger bs" or "hledger is" for a year, and returns the nonzero figures by Coop's keys.
 func hledgerFigures(t *testing.T, journal, command string, y year.Year, net report.Section) map[string]int64 {
 	t.Helper()
@@ -57,6 +60,8 @@ func hledgerFigures(t *testing.T, journal, command string, y year.Year, net repo
 			key = []byte(section)
 		case row[0] == "Net:":
 			key = []byte(net)
+		case strings.Contains(row[0], ":Booked"):
+			key = []byte(section + jobsKey)
 		}
 		if n := parseMinorUnits(row[len(row)-1]); n != 0 {
 			figures[string(key)] = n
@@ -75,7 +80,11 @@ func compareWithHledger(t *testing.T, x report.Accounts, years ...year.Year) (co
 		r := report.BooksOf(x.State.Committed, x.Unit).Annual(y)
 		r.Equity.Parts, r.Moved, r.Late = nil, report.Figure{}, report.Figure{} // hledger's reports lack these
 		for _, f := range r.Figures() {
-			if isClass := f.IsSum() && f.Class != ""; f.Amount != 0 && !isClass {
+			switch isClass := f.IsSum() && f.Class != ""; {
+			case f.Amount == 0 || isClass:
+			case x.State.Ledger.IsJobAccount(f.Owner):
+				want[string(f.Section)+jobsKey] += f.Amount
+			default:
 				want[f.Key()] = f.Amount
 			}
 		}

@@ -14,6 +14,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/record"
+	"coop/crdt/rules/client"
 	"coop/crdt/rules/ledger"
 	"coop/crdt/rules/member"
 	"coop/internal/lab/tier"
@@ -26,8 +27,14 @@ type balances map[string]string
 
 func (b balances) add(account, unit, decimal string) {
 	account, unit = strings.ToLower(strings.TrimSpace(account)), strings.ToLower(strings.TrimSpace(unit))
-	if n, _ := new(big.Rat).SetString(strings.TrimSpace(decimal)); n.Sign() != 0 {
-		b[account[strings.LastIndexAny(account, ":-")+1:]+" "+strings.TrimSuffix(unit, ".unit")] = n.String()
+	key := account[strings.LastIndexAny(account, ":-")+1:] + " " + strings.TrimSuffix(unit, ".unit")
+	n, _ := new(big.Rat).SetString(strings.TrimSpace(decimal))
+	if before, ok := new(big.Rat).SetString(b[key]); ok {
+		n.Add(n, before)
+	}
+	b[key] = n.String()
+	if n.Sign() == 0 {
+		delete(b, key)
 	}
 }
 
@@ -35,6 +42,9 @@ func (b balances) addAccount(s *coop.State, k ledger.AccountKey, balance int64) 
 	name := k.Owner.Short()
 	if class := report.ClassOf(&s.Acts, k.Owner); class == report.Treasury || class == report.Suspense {
 		name = string(class)
+	}
+	if s.Ledger.IsJobAccount(k.Owner) { // a journal has one account for all booked jobs
+		name = ledger.DerivedID(record.ID{}, client.KindBook, record.ID{1}).Short()
 	}
 	unit, _ := s.People.Unit(k.Unit)
 	b.add(name, k.Unit, ledger.FormatAmount(balance, unit))
