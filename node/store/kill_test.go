@@ -39,12 +39,16 @@ func TestKillLosesNoAcknowledgedRecord(t *testing.T) {
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)
 		}
-		limit := 40 * time.Millisecond // mostly in Open
+		delay := time.Duration(random.Int64N(int64(40 * time.Millisecond))) // mostly in Open
+		first := delay
 		if life%2 == 1 {
-			limit = 250 * time.Millisecond
+			first = time.Minute // the delay starts after some records, since a busy computer is slow to write any
 		}
-		kill := time.AfterFunc(time.Duration(random.Int64N(int64(limit))), func() { cmd.Process.Kill() })
-		for lines := bufio.NewScanner(out); lines.Scan(); {
+		kill := time.AfterFunc(first, func() { cmd.Process.Kill() })
+		for read, lines := 1, bufio.NewScanner(out); lines.Scan(); read++ {
+			if life%2 == 1 && read == 4 {
+				kill.Reset(5 * delay)
+			}
 			n, err := strconv.Atoi(lines.Text())
 			if err != nil {
 				if strings.HasPrefix(lines.Text(), "error") {
