@@ -110,6 +110,14 @@ func (c *foodWeeks) sync(some ...*nodetest.House) {
 			c.street.Meet(c.ana, h)
 		}
 	}
+	// Forty nodes in one process take in a week's price lists at once, which can outlast the usual wait.
+	isBehind := func(h *nodetest.House) bool {
+		s := h.See().State
+		return s == nil || s.Frontier != c.ana.See().State.Frontier
+	}
+	for end := time.Now().Add(2 * time.Minute); slices.ContainsFunc(some, isBehind) && time.Now().Before(end); {
+		time.Sleep(20 * time.Millisecond)
+	}
 	nodetest.AwaitSame(append([]*nodetest.House{c.ana}, some...)...)
 }
 
